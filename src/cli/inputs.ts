@@ -31,7 +31,7 @@ import {
   resolvePriceBookIds
 } from "../lib/inputs/scenario/scenario.js";
 import {loadCustomPriceBook} from "../lib/model/cost/custom-price-book.js";
-import {findSuspiciousPrices} from "../lib/model/cost/price-table.js";
+import {describeSuspiciousQuote, findSuspiciousPrices} from "../lib/model/cost/price-table.js";
 import {getOverridablePriceIds} from "../lib/model/cost/pricing.js";
 import {withDate} from "../lib/model/fleet/calendar.js";
 import {findUnusableHardwareChoice} from "../lib/model/plan/unusable-hardware.js";
@@ -299,9 +299,13 @@ async function loadBook(
       : await readWithErrorPrefix(`${flag} ${file}`, () =>
           readCustomBook(flag, file, builtIn, {columns: command.columns, scenario}, files)
         );
-  if (confirmed.includes("all") || (book === builtIn && !input.prices)) return book;
+  if (confirmed.includes("all") || (book === builtIn && !input.prices && !input.server)) return book;
 
-  const warnings = [...findSuspiciousPrices(book, input.prices ?? {}, builtIn)].flatMap(([price, warning]) =>
+  const suspicious = new Map(findSuspiciousPrices(book, input.prices ?? {}, builtIn));
+  const quote = describeSuspiciousQuote(input.server ?? [], builtIn);
+  if (quote) suspicious.set("server", quote);
+
+  const warnings = [...suspicious].flatMap(([price, warning]) =>
     confirmed.includes(price) ? [] : `${warning}. If the price is correct, add --confirm-prices ${price}`
   );
   for (const warning of truncateErrorMessageList(warnings)) files.log(warning);

@@ -198,7 +198,7 @@ function hostCapacity(plan: Plan): Size {
   return {
     cores: input("cores") - controller("cores") - input("host-reserve-cores"),
     memoryGiB: input("memory-gib") - controller("memory-gib") - input("host-reserve-memory-gib"),
-    storageGB: usableGB(input("disk-tb"), plan),
+    storageGB: usableGB(input("disk-tb") - controller("disk-tb"), plan),
     iops: input("disk-iops")
   };
 }
@@ -248,12 +248,13 @@ function listVms(plan: Plan, region: string, bound: Bound, capacity: Size): Vm[]
     .flatMap((line) => {
       const vm = buildVm(line, plan, bound, capacity);
       const length = unitCount(line, bound) * vm.parts;
-      if (vm.group !== null || isDivisible(line)) return Array.from({length}, () => vm);
+      if (!["observability", "prometheus", "thanos-store", "hosted-control-planes"].includes(line.role))
+        return Array.from({length}, () => vm);
 
-      // Other pools have one rule for every eight nodes, and each rule can put one node on each spare.
+      // Pools with copies of data have one rule for every three nodes, and each rule can put one node on each spare.
       const spares = hostInput("reserve-hosts", plan.scenario);
-      const perHost = Math.ceil(length / 8);
-      const span = Math.min(length, 8) - spares;
+      const perHost = Math.ceil(length / 3);
+      const span = Math.min(length, 3) - spares;
       return Array.from(
         {length},
         (_, index): Vm => ({...vm, perHost, span, group: index < perHost * spares ? null : line.id})

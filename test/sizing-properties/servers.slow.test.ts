@@ -4,7 +4,7 @@ import {cross, groups, max, sort, sum} from "d3-array";
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import {forecastGrowth, type GrowthForecast} from "../../src/lib/analyses/growth/forecast.js";
-import {findBetterServer} from "../../src/lib/analyses/search/servers.js";
+import {joinHostTypes} from "../../src/lib/inputs/scenario/field-kinds.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import type {ServerSize} from "../../src/lib/inputs/scenario/server-spec.js";
 import {getServerModelId, standardServerParts} from "../../src/lib/model/cost/server-models.js";
@@ -14,9 +14,9 @@ import {countServers} from "../../src/lib/model/nodes/server-packing.js";
 import {getCatalog, realisticFleet, toScenario} from "./fleets.js";
 
 const TODAY = "2026-12-29";
-const FLEETS = 30;
+const FLEETS = 60;
 /** Every configuration is ranked by its purchase price, and this many of the cheapest are forecast in full. */
-const FINALISTS = 4;
+const FINALISTS = 8;
 
 const growths: ScenarioInput[] = [{}, {clustersPercent: 0}, {clustersPercent: 50}, {horizon: 60}, {survive: "zone"}];
 const providers = ["nutanix", "vsphere", "metal3"] as const;
@@ -43,15 +43,16 @@ const forecast = (input: ScenarioInput): GrowthForecast => forecastGrowth(input,
 
 /** Prices the servers and drives that carry the VMs of every month, with the rates in data/prices/onprem.csv. */
 function estimatePurchases({cores, memoryGiB, diskTB}: ServerSize, {periods, growth}: GrowthForecast): number {
-  const [controllerCores, controllerGiB] = growth.scenario.provider === "nutanix" ? [6, 32] : [0, 0];
+  const [controllerCores, controllerGiB, controllerTB] =
+    growth.scenario.provider === "nutanix" ? [6, 32, 0.6] : [0, 0, 0];
   const host = {
     cores: cores - 2 - controllerCores,
     memoryGiB: memoryGiB - 8 - controllerGiB,
-    diskGB: diskTB * 350,
+    diskGB: (diskTB - controllerTB) * 350,
     drivesGB: 0,
     iops: 100_000
   };
-  const usd = 4_000 + 85 * cores + (cores > 64 ? 7_900 : 0) + 16 * memoryGiB + 150 * diskTB;
+  const usd = 4_000 + 85 * cores + (cores > 64 ? 7_900 : 0) + 25 * memoryGiB + 365 * diskTB;
 
   const rules = periods[0].design.hosts[0] as PurchasedServers;
   const loads = periods.flatMap(({design}) => design.hosted);
@@ -71,18 +72,45 @@ function estimatePurchases({cores, memoryGiB, diskTB}: ServerSize, {periods, gro
 
 const getTco = (input: ScenarioInput): number => Number(forecast(input).money?.tco);
 
-test("the automatic server is within 5% of the lowest TCO, or else the search finds one that is", () => {
+test("the automatic server is within 5% of the lowest TCO", () => {
   const missed = scenarios.flatMap((input) => {
     const automatic = forecast(input);
     const finalists = sort(configurations, (size) => estimatePurchases(size, automatic)).slice(0, FINALISTS);
     const limit = 1.05 * Math.min(...finalists.map((size) => getTco({...input, server: [getServerModelId(size)]})));
-    return Number(automatic.money?.tco) < limit ? [] : {input, limit};
+    return Number(automatic.money?.tco) < limit ? [] : {input, limit, tco: automatic.money?.tco};
   });
 
-  expect(missed.length, JSON.stringify(missed)).toBeLessThanOrEqual(FLEETS / 10);
-  for (const {input, limit} of missed)
-    expect(
-      getTco({...input, ...findBetterServer(input, getCatalog(input), TODAY)}),
-      JSON.stringify(input)
-    ).toBeLessThan(limit);
+  expect(missed).toEqual([]);
+}, 300_000);
+
+const hostTypes = fc.record({
+  hosts: fc.integer({min: 1, max: 6}),
+  cores: fc.constantFrom(16, 32, 48, 96),
+  memoryGiB: fc.constantFrom(128, 256, 768),
+  diskTB: fc.constantFrom(2, 8, 20)
+});
+const inventories = fc.sample(fc.array(hostTypes, {minLength: 3, maxLength: 3}), {numRuns: FLEETS, seed: 104});
+
+function withHosts(input: ScenarioInput, types: (typeof inventories)[number]): GrowthForecast {
+  return forecast({...input, ownHosts: joinHostTypes(types.map((spec) => ({region: "", spec})))});
+}
+
+test("the order of the user's servers changes nothing", () => {
+  for (const [index, input] of scenarios.entries()) {
+    const types = inventories[index] ?? [];
+    const [listed, reversed] = [withHosts(input, types), withHosts(input, types.toReversed())];
+    expect(reversed.orders).toEqual(listed.orders);
+    expect(reversed.money).toEqual(listed.money);
+  }
+}, 300_000);
+
+test("more servers never enlarge the purchases", () => {
+  const enlarged = scenarios.flatMap((input, index) => {
+    const usd = [0, 1, 2, 3].map((count) => {
+      const {orders} = withHosts(input, (inventories[index] ?? []).slice(0, count));
+      return sum(orders, ({upfront}) => upfront);
+    });
+    return usd.some((next, count) => next > (usd[count - 1] ?? next) + 1) ? {index, usd} : [];
+  });
+  expect(enlarged).toEqual([]);
 }, 300_000);

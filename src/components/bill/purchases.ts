@@ -73,7 +73,7 @@ function renderPurchases(purchases: readonly Purchase[], state: PurchaseTableSta
   const hasOwned = hasOwnedPurchases(purchases);
   const rows = purchases.map((purchase) => {
     const isHardware = isHardwarePurchase(purchase);
-    const isServer = isHardware && purchase.kind === "server";
+    const isServer = isHardware && purchase.kind === "server" && !purchase.servers.ownedId;
     const notes = [...(isHardware ? [] : [purchase.specification]), ...listPurchaseNotes(purchase)];
     const isPriced = purchase.unitPrice !== undefined;
     const fullest =
@@ -112,13 +112,14 @@ function renderPurchases(purchases: readonly Purchase[], state: PurchaseTableSta
 
 /** Identifies hardware by its region, and a license by its position among those of its kind. */
 function getRowId(purchase: Purchase, purchases: readonly Purchase[]): string {
+  const ownedId = isHardwarePurchase(purchase) && purchase.servers.ownedId;
   const position = purchases.filter(({kind}) => kind === purchase.kind).indexOf(purchase);
-  return `buy-${purchase.kind}-${encodeURIComponent(purchase.region) || position}`;
+  return `buy-${purchase.kind}-${ownedId || encodeURIComponent(purchase.region) || position}`;
 }
 
 function renderUnitPrice(purchase: Purchase, live: PlanRenderContext): ElementChild {
   if (!isHardwarePurchase(purchase)) return createLicensePriceInput(purchase, live);
-  return purchase.kind === "server"
+  return purchase.kind === "server" && !purchase.servers.ownedId
     ? renderServerPriceInput(purchase, live)
     : formatUsdInCurrency(purchase.unitPrice, live.currency);
 }

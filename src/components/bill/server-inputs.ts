@@ -16,6 +16,7 @@ import {
   type ServerSpec,
   serverParts
 } from "../../lib/inputs/scenario/server-spec.js";
+import {describeSuspiciousQuote} from "../../lib/model/cost/price-table.js";
 import {findConfiguration, standardServerParts} from "../../lib/model/cost/server-models.js";
 import {describeServerShortfall} from "../../lib/notices/server-notices.js";
 import {el, setText} from "../dom.js";
@@ -110,10 +111,11 @@ function createPartSelect(part: keyof ServerSize, purchase: HardwarePurchase, sc
 }
 
 /** Renders the input for a quoted price. Entering one also fixes the server's parts. */
-export function renderServerPriceInput(purchase: HardwarePurchase, {plan}: PlanRenderContext): HTMLElement {
+export function renderServerPriceInput(purchase: HardwarePurchase, {plan, catalog}: PlanRenderContext): HTMLElement {
   const {name, usd} = getServerSpec(plan.scenario.server);
   const {cores, memoryGiB, diskTB} = purchase.servers;
-  const message = el("small", {class: "message", role: "alert"});
+  const warning = catalog.prices && describeSuspiciousQuote(plan.scenario.server, catalog.prices);
+  const message = el("small", {class: "message", role: "alert"}, warning && `${warning}.`);
   const input = el("input", {
     type: "text",
     inputmode: "decimal",

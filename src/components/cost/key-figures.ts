@@ -9,6 +9,7 @@ import {formatCount, formatList, formatNumber, upperFirst} from "../../lib/commo
 import {getHostingPriceBookId} from "../../lib/inputs/scenario/region-providers.js";
 import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatTcoLabel, getHostingTermMonths, sumOneTimeCosts} from "../../lib/model/cost/cost.js";
+import {getPurchasedServerCount} from "../../lib/model/plan/plan.js";
 import {describeOnPremisesCharges} from "../../lib/notices/headline.js";
 import {mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
 import {renderMoneyDeltaFromBaseline} from "../delta.js";
@@ -67,7 +68,7 @@ function describeUpfront(
   {plan: {cost, provisioned, scenario}}: PlanRenderContext,
   addedPurchase: string | undefined
 ): string {
-  const servers = provisioned?.orders.find(({id}) => id === "host")?.count.plan;
+  const servers = getPurchasedServerCount(provisioned)?.plan;
   const oneTime = cost ? sumOneTimeCosts(cost) : 0;
   const isCloud = getHostingPriceBookId(scenario) !== "onprem";
   const items = [

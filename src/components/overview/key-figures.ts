@@ -9,7 +9,7 @@ import {getHostingPriceBookId} from "../../lib/inputs/scenario/region-providers.
 import {countMonthsUntil, formatShortMonth} from "../../lib/model/base/forecast-dates.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {estimateWorkloadControlPlaneFees} from "../../lib/model/cost/workload-fees.js";
-import type {Plan} from "../../lib/model/plan/plan.js";
+import {getPurchasedServerCount, type Plan} from "../../lib/model/plan/plan.js";
 import {describeOnPremisesCharges} from "../../lib/notices/headline.js";
 import {describeWorkloadLicenses} from "../../lib/notices/workload-licenses.js";
 import {
@@ -141,7 +141,7 @@ function describePlacement({management: {regions, canary}}: Plan): string {
 }
 
 function describeUpfront({cost, scenario, provisioned}: Plan, addedPurchase: string | undefined): string {
-  const servers = provisioned?.orders.find(({id}) => id === "host")?.count.plan;
+  const servers = getPurchasedServerCount(provisioned)?.plan;
   if (servers)
     return formatCount(servers, "new servers") + (addedPurchase ? `, plus ${addedPurchase.toLowerCase()}` : "");
   if (addedPurchase) return addedPurchase;

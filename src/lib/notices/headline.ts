@@ -30,7 +30,7 @@ import {
 import {hasExistingHostInventory} from "../model/cost/existing-hosts.js";
 import {getCostBreakdownEntryLabel} from "../model/cost/pricing.js";
 import {BARE_METAL_NODE_HARDWARE_NAME, type ProvisionedHardware} from "../model/cost/purchase-summary.js";
-import type {Plan} from "../model/plan/plan.js";
+import {getPurchasedServerCount, type Plan} from "../model/plan/plan.js";
 import {describeRegionsUsingDefaultPrices, listPriceRegionsInUse} from "./cost-notices.js";
 import {listInfeasibilityReasons, listNotices} from "./plan-notices.js";
 
@@ -241,12 +241,11 @@ function describePurchaseTerms(cost: PlanCostBreakdown, catalog: Catalog): (stri
 export function describePurchasedHardware(bought: ProvisionedHardware, catalog: Catalog): string {
   const {instances: nodes, ...sizes} = bought.totals;
   const params = {...getPlannedSizes({...sizes, nodes}), order: formatItemsToOrder(bought)};
-  const [first] = bought.orders;
   if (!bought.lines.some(({hosts}) => hosts)) return formatMessage(catalog, "purchase/types", params);
   const isBareMetal = bought.lines.some(({item}) => item === BARE_METAL_NODE_HARDWARE_NAME);
   return formatMessage(catalog, isBareMetal ? "purchase/bare-metal" : "purchase/machines", {
     ...params,
-    servers: first?.id === "host" && first.count.plan
+    servers: getPurchasedServerCount(bought)?.plan ?? false
   });
 }
 
@@ -259,7 +258,9 @@ function formatItemsToOrder({orders}: Pick<ProvisionedHardware, "orders">): stri
   if (!orders.length) return "unpriced hardware";
   return formatTruncatedList(
     orders.map(({id, count}) =>
-      id === "host" ? formatCount(count.plan, "servers") : `${formatNumber(count.plan)} × ${id.replace(", ", " / ")}`
+      id.startsWith("host")
+        ? formatCount(count.plan, "servers")
+        : `${formatNumber(count.plan)} × ${id.replace(", ", " / ")}`
     )
   );
 }
@@ -272,9 +273,12 @@ export function describeServersToOrder(
 ): string {
   const [first] = orders;
   if (first?.id !== "host") return "";
-  const {count, cores, memoryGiB} = first;
   const drives = hosts.reduce((sum, host) => sum + host.drives.plan, 0);
-  return formatMessage(catalog, "order-servers", {servers: count.plan, cores, memoryGiB, drives});
+  const models = orders.filter(({id, count}) => id.startsWith("host") && count.plan);
+  const servers = models.map(({count, cores, memoryGiB}) =>
+    formatMessage(catalog, "order-servers/model", {servers: count.plan, cores, memoryGiB})
+  );
+  return formatMessage(catalog, "order-servers", {servers: servers.join("; "), drives});
 }
 
 /** Returns whether a plan cannot be built as specified, for example because it exceeds a hard limit. */

@@ -27,7 +27,10 @@ export function buildUnusedHardwareNotices(plan: PricedPlan, catalog: Catalog): 
   if (!cost) return [];
 
   const {hosts = [], prepaid = [], clusters = []} = getOwnedHardware(scenario) ?? {};
-  const listed = cost.hosts.length && !hosts.some(({kind}) => kind === "servers") ? listOwnedServers(scenario) : [];
+  const servers = cost.hosts.length ? listOwnedServers(scenario) : [];
+  const recorded = hosts.filter(
+    ({kind, region}) => kind !== "servers" || servers.every((other) => other.region !== region)
+  );
   const usable = clusters.length ? listUsableClusters(createSizingContext(scenario, catalog)) : [];
   const unused = [
     ...clusters.flatMap((entry): Unused[] => {
@@ -37,7 +40,7 @@ export function buildUnusedHardwareNotices(plan: PricedPlan, catalog: Catalog): 
       return [[`${formatCount(entry.count, "management clusters")} in ${entry.region}`, reason]];
     }),
     ...(clusters.length ? [] : checkRunningNodes(plan)),
-    ...[...hosts, ...listed].flatMap((owned) => checkHosts(owned, plan)),
+    ...[...recorded, ...servers].flatMap((owned) => checkHosts(owned, plan)),
     ...prepaid.flatMap((payment) => checkCommitment(payment, plan, catalog))
   ];
 
@@ -61,7 +64,9 @@ function checkRunningNodes({scenario, bill}: PricedPlan): Unused[] {
 
 function checkHosts({kind, region, model = "", count = 0, vcpu = 0}: OwnedHosts, plan: PricedPlan): Unused[] {
   const used = plan.design.hosts.find((hosts) => hosts.region === region);
-  const isUsed = used?.kind === kind && (used.kind !== "servers" || used.model === model);
+  const isUsed =
+    used?.kind === kind &&
+    (used.kind !== "servers" || [used, ...(used.others ?? [])].some((each) => each.model === model));
   if (isUsed || !(count || vcpu)) return [];
 
   const hardware =
@@ -78,7 +83,7 @@ function explainUnusedHosts(kind: OwnedHosts["kind"], region: string, {scenario,
   if (!used) return "it runs nothing there";
   if (used.kind !== "servers") return `it runs on ${kind === "servers" ? "existing" : "other"} hosts`;
   if (kind !== "servers") return "it buys new servers";
-  return used.isChosen ? "you chose another server" : "its nodes need a larger server";
+  return "its nodes need a larger server";
 }
 
 function checkCommitment({family, region, units}: Prepayment, plan: PricedPlan, catalog: Catalog): Unused[] {

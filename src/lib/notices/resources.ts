@@ -113,7 +113,8 @@ function readHosts(
     resource: resource !== "servers" && formatMessage(catalog, `own-hosts/${resource}`, {members: used}),
     ...(hosts?.kind === "servers" && {
       isBought: true,
-      servers: resource === "objectTB" ? hosts.withDrives : hosts.count
+      servers:
+        resource === "objectTB" ? hosts.withDrives : hosts.count + sum(hosts.others ?? [], (other) => other.hosts)
     })
   };
   const ofCapacity =

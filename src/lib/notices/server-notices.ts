@@ -32,7 +32,9 @@ export function describeServerShortfall({cost, design, bill}: PlanWithServers, r
     const {used, has} =
       vm.memoryGiB > hosts.size.memoryGiB
         ? {used: `${formatNumber(vm.memoryGiB)} GiB of RAM`, has: hosts.size.memoryGiB}
-        : {used: `${formatNumber(vm.cores)} cores`, has: hosts.size.cores};
+        : vm.cores > hosts.size.cores
+          ? {used: `${formatNumber(vm.cores)} cores`, has: hosts.size.cores}
+          : {used: `${formatNumber(vm.diskGB)} GB of disk`, has: hosts.size.diskGB};
     return `Each ${getBomRoleDisplayName(role)} node needs ${used}, and a server has ${formatNumber(has)} available`;
   }
 
@@ -45,7 +47,7 @@ export function describeServerShortfall({cost, design, bill}: PlanWithServers, r
 /** Returns one warning for each different shortfall of the chosen servers. */
 export function describeUndersizedServers(plan: PlanWithServers, catalog: Catalog): Notice[] {
   if (!choosesServers(plan.scenario)) return [];
-  const regions = plan.cost?.hosts.map(({region}) => region) ?? [];
+  const regions = plan.design.hosts.map(({region}) => region);
   return groups(regions, (region) => describeServerShortfall(plan, region)).flatMap(([shortfall, affected]) =>
     shortfall
       ? createNotice(catalog, "servers-too-small", {
@@ -64,7 +66,8 @@ export function buildServerNotices(plan: PlanWithServers, catalog: Catalog): Not
 
   const {serverSize, serverCount} = scenario;
   const isSizeIgnored =
-    serverSize !== "auto" && cost.hosts.some(({server}) => server !== serverModelIdBySizeSetting[serverSize]);
+    serverSize !== "auto" &&
+    cost.hosts.some(({server, ownedId}) => !ownedId && server !== serverModelIdBySizeSetting[serverSize]);
   const unknown = [...indexServerCounts(serverCount).keys()].filter(
     (name) => name && cost.hosts.every(({region}) => region !== name)
   );

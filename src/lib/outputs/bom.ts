@@ -33,7 +33,12 @@ export function formatBomAsCsv({lines, currency, scope, overrides}: Bom, purchas
 
   return renderCsv<BomCsvRow>(
     {
-      Scope: () => scope,
+      Scope: ({id}) =>
+        id === PREPURCHASED_HARDWARE_BOM_LINE_ID
+          ? "For growth"
+          : id === ALREADY_PAID_BOM_LINE_ID
+            ? "Already paid"
+            : scope,
       ...columns,
       Tier: (row) => (row.purchase && isHardwarePurchase(row.purchase) ? "Servers" : columns.Tier?.(row)),
       ...(overrides && {Overrides: () => overrides}),

@@ -233,7 +233,14 @@ function describeServers(region: string, plan: Plan): string {
   const [order] = provisioned?.orders ?? [];
   if (order?.id !== "host") return site === region ? "Existing hosts" : `Existing hosts in ${site}`;
 
-  const pool = cost?.hosts.find((candidate) => candidate.region === site);
+  const models = cost?.hosts.filter((candidate) => candidate.region === site) ?? [];
+  if (models.length > 1)
+    return `${formatCount(
+      sum(models, ({hosts}) => hosts.plan),
+      "servers"
+    )} in ${site}`;
+
+  const [pool] = models;
   const noun = listOwnedHosts(plan).some((owned) => owned.region === site) ? "servers" : "new servers";
   const servers = pool ? `${formatCount(pool.hosts.plan, noun)} in ${site}` : "New servers";
   return `${servers} (${formatNumber(order.cores)} cores and ${formatNumber(order.memoryGiB)} GiB RAM each)`;

@@ -27,7 +27,7 @@ export function listPrerequisites({scenario, bill, demand}: Plan): ManagementClu
     scenario.priceBook === "onprem" &&
       !usesBareMetalNodes(scenario) &&
       hasQuorum &&
-      "Host anti-affinity rule for each pool"
+      "Host anti-affinity rules for control plane, etcd and metrics nodes"
   ];
   const onPremises = all.filter((id) =>
     bill.some(

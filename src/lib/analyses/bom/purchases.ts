@@ -16,7 +16,7 @@ import {describeServerSize} from "../../inputs/scenario/server-spec.js";
 import {countFleetMachines, createSizingContext} from "../../model/base/context.js";
 import type {CostLineItem} from "../../model/cost/cost.js";
 import {isControlPlaneOrEtcdBomRole} from "../../model/cost/host-packing.js";
-import type {ServersToBuyInRegion} from "../../model/cost/hosts.js";
+import {findServersOfLine, type ServersToBuyInRegion} from "../../model/cost/hosts.js";
 import {
   countLicenseUnits,
   getHypervisorName,
@@ -150,6 +150,31 @@ function listHardware(
       computeHostUtilization
     );
   const driveSet = catalog.prices?.host.find(({id}) => id === "onprem/drives-usd")?.label ?? "hard drives";
+  const others = (plan.cost?.lines ?? []).flatMap((line): HardwarePurchase | [] => {
+    const owned =
+      line.kind === "server" && line.region === region ? findServersOfLine(line, plan.cost?.hosts ?? []) : undefined;
+    if (!owned?.ownedId) return [];
+
+    const count = line.quantity.plan;
+    const amounts = {
+      owned: count,
+      required: count,
+      quantity: 0,
+      forGrowth: 0,
+      upfront: 0,
+      unitPrice: (line.upfront?.plan ?? 0) / count
+    };
+    return {
+      ...server,
+      ...amounts,
+      name: "Server",
+      specification: describeServerSize(owned),
+      unit: "servers",
+      servers: owned,
+      costLines: [line],
+      fullest: findFullest(false)
+    };
+  });
   const purchases: HardwarePurchase[] = [
     {
       ...server,
@@ -158,6 +183,7 @@ function listHardware(
       unit: "servers",
       fullest: findFullest(false)
     },
+    ...others,
     {...drives, name: "Hard drives", specification: driveSet, unit: "sets", fullest: findFullest(true)}
   ];
   return purchases.filter(({owned, quantity}) => owned + quantity > 0);

@@ -2,10 +2,11 @@
 
 import {groups, sum} from "d3-array";
 import {type Approval, getOwnedHardware, type OwnedHosts, type Prepayment} from "../../inputs/scenario/approval.js";
+import {getHostListKey} from "../../inputs/scenario/field-kinds.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {addMonths} from "../../model/base/forecast-dates.js";
-import type {RegionHosts} from "../../model/design/hosts.js";
+import {findServerModel, type RegionHosts} from "../../model/design/hosts.js";
 import {recordPools} from "../../model/fleet/recorded-design.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
@@ -46,7 +47,8 @@ export function approvePlan(forecast: GrowthForecast): ScenarioInput {
         pools
       })),
       globalTier,
-      hosts: design.hosts.map((hosts) => recordHosts(hosts, forecast)),
+      hosts: design.hosts.flatMap((hosts) => [recordHosts(hosts, forecast), ...recordOtherServers(hosts)]),
+      ...(findServerModel(design.hosts) !== undefined && {hostList: getHostListKey(growth.scenario.ownHosts)}),
       prepaid: recordPrepayments(forecast)
     },
     ...(ownedBefore && {ownedBefore})
@@ -68,6 +70,11 @@ function recordHosts(hosts: RegionHosts, forecast: GrowthForecast): OwnedHosts {
     return size ? [[sum(same, ({quantity}) => quantity), size.vcpu, size.memoryGiB] as const] : [];
   });
   return {...common, vcpu, memoryGiB, diskGiB, vms};
+}
+
+function recordOtherServers(hosts: RegionHosts): OwnedHosts[] {
+  const {kind, region} = hosts;
+  return kind === "servers" ? (hosts.others ?? []).map(({model, hosts: count}) => ({kind, region, model, count})) : [];
 }
 
 function recordPrepayments({firstLots, growth, current}: GrowthForecast): Prepayment[] {

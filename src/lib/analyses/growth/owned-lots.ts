@@ -5,7 +5,7 @@ import {getOwnedHardware, type Prepayment} from "../../inputs/scenario/approval.
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {countMonthsUntil} from "../../model/base/forecast-dates.js";
 import type {GrowthForecastInputs} from "../../model/fleet/projection.js";
-import {isHardwareAsset, type Lot, type ServerOrCloudCommitment} from "./prepayments.js";
+import {getHardwareKind, isHardwareAsset, type Lot, type ServerOrCloudCommitment} from "./prepayments.js";
 
 export const ONE_TIME_FAMILY = "one-time";
 
@@ -31,10 +31,11 @@ export function listOwnedLots(
   const prepaid = getOwnedHardware(growth.scenario)?.prepaid.filter(({family}) => family !== ONE_TIME_FAMILY) ?? [];
   const recorded = prepaid.flatMap((payment): Lot | [] => {
     const {since, termMonths: term, ...asset} = payment;
+    const kind = asset.family === "drives" ? getHardwareKind("drives", asset.region) : asset.kind;
     const termMonths = term || Number.POSITIVE_INFINITY;
     const starts = -countAge(payment, growth);
     // Servers that are past their term are replaced in the next month.
-    const lot = {...asset, termMonths, starts, ends: Math.max(1, starts + termMonths)};
+    const lot = {...asset, kind, termMonths, starts, ends: Math.max(1, starts + termMonths)};
     if (!isHardwareAsset(lot)) return starts + termMonths > 0 ? lot : [];
 
     const units = Math.min(lot.units, remaining.get(lot.kind) ?? 0);

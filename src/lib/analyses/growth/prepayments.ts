@@ -14,6 +14,7 @@ import {
   getPrepaidTermMonths,
   type PlanCostBreakdown
 } from "../../model/cost/cost.js";
+import {findServersOfLine} from "../../model/cost/hosts.js";
 import {getRegionCatalog} from "../../model/cost/pricing.js";
 import type {RegionHosts} from "../../model/design/hosts.js";
 import type {Plan} from "../../model/plan/plan.js";
@@ -197,8 +198,9 @@ export function listExtraHostsToBuy({design}: Plan): ServerOrCloudCommitment[] {
   });
 }
 
+/** Returns the `kind` of servers or drives. Hard drives fit any model. */
 export const getHardwareKind = (family: string, region: string, model = ""): string =>
-  [family, region, model].filter(Boolean).join("/");
+  [family, region, family === "hosts" && model].filter(Boolean).join("/");
 
 /** Counts the servers, drives and added hosts of a design, by `kind`. */
 export function countHeldHardware(allHosts: readonly RegionHosts[]): Map<string, number> {
@@ -207,7 +209,11 @@ export function countHeldHardware(allHosts: readonly RegionHosts[]): Map<string,
     if (hosts.kind === "reserved") return [];
     return [
       [getHardwareKind("hosts", hosts.region, hosts.model), hosts.count],
-      [getHardwareKind("drives", hosts.region, hosts.model), hosts.withDrives]
+      ...(hosts.others ?? []).map((other): [string, number] => [
+        getHardwareKind("hosts", hosts.region, other.model),
+        other.hosts
+      ]),
+      [getHardwareKind("drives", hosts.region), hosts.withDrives]
     ];
   });
   return new Map(counts);
@@ -234,7 +240,7 @@ function toAssetLine(
     const termMonths = getPrepaidTermMonths(scenario, book);
     const family = kind === "server" ? "hosts" : "drives";
     return {
-      kind: getHardwareKind(family, region, hosts[0]?.server),
+      kind: getHardwareKind(family, region, findServersOfLine(line, hosts)?.server),
       region,
       family,
       termMonths,

@@ -143,7 +143,9 @@ function lockServers({scenario, cost}: Plan): ScenarioInput {
   const [first] = cost?.hosts ?? [];
   if (!cost || !first) return {};
 
-  const serverCount = formatServerCounts(cost.hosts.map(({region, hosts}) => [region, hosts.plan]));
+  const serverCount = formatServerCounts(
+    cost.hosts.filter(({ownedId, hosts}) => !ownedId && hosts.plan).map(({region, hosts}) => [region, hosts.plan])
+  );
   const size = findConfiguration(first.server);
   if (size) return {serverCount, server: [formatServerSpec({...getServerSpec(scenario.server), ...size})]};
   const [serverSize] = Object.entries(serverModelIdBySizeSetting).find(([, model]) => model === first.server) ?? [];

@@ -1,8 +1,9 @@
 // Defines the forms for the servers, hosts and reservations that the user has.
 
-import {sum} from "d3-array";
+import {sort, sum} from "d3-array";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
 import {getOwnedHardware, type OwnedHosts} from "../../inputs/scenario/approval.js";
+import {getHostListKey} from "../../inputs/scenario/field-kinds.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {
   type FormRowValues,
@@ -13,6 +14,7 @@ import {
 } from "../../inputs/scenario/forms/form.js";
 import {hostsForm} from "../../inputs/scenario/forms/hosts-form.js";
 import {MAX_SERVER_COUNT, type ServerSize} from "../../inputs/scenario/server-spec.js";
+import {listOwnedServers} from "../../model/cost/owned-servers.js";
 import {createPricingContext} from "../../model/cost/pricing.js";
 import {findConfiguration, getServerModelCostParameter, getServerModelId} from "../../model/cost/server-models.js";
 import {createNumberReader, createRegionColumns, toOwnedChanges} from "./owned-form-parts.js";
@@ -28,7 +30,10 @@ export function replaceRecordedHosts(
   hosts: readonly OwnedHosts[]
 ): ScenarioChanges {
   const others = getOwnedHardware(scenario)?.hosts.filter((other) => other.kind !== kind) ?? [];
-  return toOwnedChanges(scenario, {hosts: [...others, ...hosts]});
+  return toOwnedChanges(scenario, {
+    hosts: [...others, ...hosts],
+    ...(kind === "servers" && {hostList: getHostListKey(scenario.ownHosts)})
+  });
 }
 
 const countRange = {min: 0, max: MAX_SERVER_COUNT, integer: true};
@@ -40,6 +45,15 @@ function findServerSize(model: string, {scenario, catalog}: ScenarioFormContext)
   if (!pricing) return findConfiguration(model);
   const read = (name: string) => evaluateAsNumbers(() => getServerModelCostParameter(name, model, pricing));
   return {cores: read("cores"), memoryGiB: read("memory-gib"), diskTB: read("disk-tb")};
+}
+
+/** Lists the servers that the plan counts, and the recorded ones of regions in which it counts none. */
+function listCountedServers(scenario: Scenario): OwnedHosts[] {
+  const counted = listOwnedServers(scenario);
+  const rest = listRecordedHosts(scenario, "servers").filter(({region}) =>
+    counted.every((other) => other.region !== region)
+  );
+  return sort([...counted, ...rest], ({region}) => scenario.regions.findIndex(({name}) => name === region));
 }
 
 /** The form that corrects the servers of an approved plan. */
@@ -65,7 +79,7 @@ export const deliveredServersForm: SettingFormDefinition = {
     {name: "diskTB", label: "SSD (TB)"}
   ],
   toRows: (context) =>
-    listRecordedHosts(context.scenario, "servers").map((servers) => {
+    listCountedServers(context.scenario).map((servers) => {
       const size = findServerSize(servers.model ?? "", context);
       return {
         source: JSON.stringify(servers),

@@ -10,7 +10,6 @@ import {roundUpToVmSizes} from "../../model/cost/host-packing.js";
 import {createPricingContext, selectOnPremisesPart} from "../../model/cost/pricing.js";
 import {chooseServerModel} from "../../model/cost/server-choice.js";
 import {findConfiguration} from "../../model/cost/server-models.js";
-import {selectOnPremisesLines} from "../../model/plan/later-bills.js";
 import {getServerModel} from "../../model/plan/plan.js";
 import {choosesServers} from "../../notices/server-notices.js";
 import {forecastGrowth} from "../growth/forecast.js";
@@ -19,9 +18,10 @@ import {forecastGrowth} from "../growth/forecast.js";
 export function findBetterServer(input: ScenarioInput, catalog: Catalog, today: string): ScenarioInput | undefined {
   if (!usesNewOnPremServers(input) || choosesServers(input) || getOwnedHardware(input)) return undefined;
 
-  const {months, current: plan, periods: steps} = forecastGrowth(input, catalog, today);
-  const bills = steps.map((step) => selectOnPremisesLines(step.plan.bill, plan.scenario));
-  const pricing = createPricingContext(plan.scenario, catalog, {}, () => ({months: months.length - 1, bills}));
+  const {current: plan, periods} = forecastGrowth(input, catalog, today);
+  const pricing = createPricingContext(plan.scenario, catalog, {}, () =>
+    periods.map(({start, end, plan}) => ({start, end, bill: plan.bill}))
+  );
   const part = pricing && selectOnPremisesPart(plan, pricing);
   if (!part) return undefined;
 

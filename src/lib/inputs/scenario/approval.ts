@@ -89,6 +89,8 @@ export interface OwnedHardware {
   readonly globalTier: readonly OwnedService[];
   readonly hosts: readonly OwnedHosts[];
   readonly prepaid: readonly Prepayment[];
+  /** The `getHostListKey()` of the listed hosts that `hosts` accounts for. A different list replaces its servers. */
+  readonly hostList?: readonly string[];
 }
 
 /** One item of the approved order. Amounts are in USD. */
@@ -178,6 +180,7 @@ const isHardware = hasFields<OwnedHardware>({
       vms: optional(isListOf(isListOf(isAmount, 3, 3)))
     })
   ),
+  hostList: optional(isListOf(isText)),
   prepaid: isListOf(
     hasFields<Prepayment>({
       kind: isText,

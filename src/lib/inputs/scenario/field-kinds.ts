@@ -244,3 +244,11 @@ export function defineField<const Group extends string, const Kind extends objec
 ): (help: TemplateStringsArray) => Kind & {group: Group; label: string; default: Default; help: string} {
   return ([help = ""]: TemplateStringsArray) => ({...kind, group, label, default: defaultValue, help: help.trim()});
 }
+
+/** Returns a key that is equal for lists of the same hosts, in any order. */
+export function getHostListKey(amounts: NameToNumberMap): string[] {
+  const types = listHostTypes(amounts).map(({region, spec}) =>
+    [region, spec.hosts, spec.cores, spec.memoryGiB, spec.diskTB, spec.usedPercent || 0].join()
+  );
+  return types.sort();
+}

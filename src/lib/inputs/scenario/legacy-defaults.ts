@@ -1,6 +1,8 @@
 // Keeps old links and files producing the same plan by applying the defaults of the version that wrote them.
 
 import {getProviderMetadata} from "../catalog/vocabulary.js";
+import {NO_HARDWARE} from "./approval.js";
+import {getHostListKey} from "./field-kinds.js";
 import {type ScenarioInput, scenarioFields} from "./fields.js";
 import {resolvePlatformId} from "./platform.js";
 import {
@@ -43,7 +45,7 @@ const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
   {controlPlaneMachines: 3, matchRegionCount: true}, // 7, with 3 machines also for hosted control planes
   {vmManagerScope: "management-cluster"}, // 8, release 0.3.0
   {vmSizes: [ANY_VM_SIZE], tieredRetention: false}, // 9
-  {}, // 10, release 0.4.0: see getVersion10FleetSize()
+  {}, // 10, release 0.4.0: see getVersion10FleetSize() and getVersion10Servers()
   {failoverReserve: "spread", minManagementClusters: 1, components: {"nkp-autoscaler": 0}}, // 11
   {startsOnDelivery: true} // 12, release 0.5.0
 ];
@@ -78,6 +80,13 @@ function getVersion10FleetSize({
 }: ScenarioInput): ScenarioInput {
   const hasOtherSize = classes?.length || regionClusters || environments?.some(({clusters}) => clusters);
   return mode === "milestones" && start !== "auto" && !hasOtherSize ? {clusters: 60} : {};
+}
+
+/** Records that a plan has no servers yet. Up to version 10, a plan that bought servers did not use the listed hosts. */
+function getVersion10Servers({hosts, ownHosts = {}}: ScenarioInput): ScenarioInput {
+  return hosts === "new" && Object.keys(ownHosts).length
+    ? {owned: {...NO_HARDWARE, hostList: getHostListKey(ownHosts)}}
+    : {};
 }
 
 /** The version number of the current scenario defaults. New share links and files record it. */
@@ -202,6 +211,7 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
     ...reserve,
     ...minimum,
     ...fleetSize,
+    ...(version <= 10 && getVersion10Servers(input)),
     ...input,
     ...prices,
     ...platform,

@@ -38,6 +38,8 @@ export interface BomComponentRoleDefinition {
   readonly isCloudManaged?: boolean;
   /** Whether a VM that is too large for a host or an instance type can be split into smaller VMs. */
   readonly isDivisible?: boolean;
+  /** Whether the VMs hold copies of the same data, which must not share a server. */
+  readonly hasCopies?: boolean;
 }
 
 /**

@@ -8,6 +8,6 @@ export const hostedControlPlanesBomTier = {
   color: "#4aa3df",
   scope: "cluster",
   storage: "block",
-  roles: {"hosted-control-planes": {name: "Hosted control planes", runsEtcdPods: true}},
+  roles: {"hosted-control-planes": {name: "Hosted control planes", runsEtcdPods: true, hasCopies: true}},
   switch: {kind: "none"}
 } as const satisfies NodePoolTierDefinition;

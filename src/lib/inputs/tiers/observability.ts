@@ -9,7 +9,7 @@ export const observabilityBomTier = {
   color: "#0e9594",
   scope: "cluster",
   storage: "block",
-  roles: {observability: {name: "Observability"}},
+  roles: {observability: {name: "Observability", hasCopies: true}},
   switch: {
     kind: "dedicated-nodes",
     setting: "observabilityNodes",

@@ -12,10 +12,10 @@ import type {
 const roles = {
   "central-observability": {name: "Central observability", isDivisible: true},
   "regional-observability": {name: "Regional observability", isDivisible: true},
-  prometheus: {name: "Prometheus"},
+  prometheus: {name: "Prometheus", hasCopies: true},
   "thanos-sidecar": {name: "Thanos Sidecar"},
   "thanos-query": {name: "Thanos Query"},
-  "thanos-store": {name: "Thanos Store"},
+  "thanos-store": {name: "Thanos Store", hasCopies: true},
   "thanos-compactor": {name: "Thanos Compactor"}
 } as const;
 

@@ -23,9 +23,9 @@ import {
   roundUpToVmSizes
 } from "./host-packing.js";
 import type {ServersToBuyInRegion} from "./hosts.js";
+import {listOtherServers} from "./owned-servers.js";
 import {toAnonymousMachines} from "./price-cache.js";
-import type {PricingContext} from "./pricing.js";
-import {getRegionPricing, pickBomLineHardwareNeeds} from "./pricing.js";
+import {getRegionPricing, type PricingContext, pickBomLineHardwareNeeds} from "./pricing.js";
 import {describeVmsOnServer} from "./purchase-summary.js";
 import {listChosenServerModels} from "./server-models.js";
 import {computeHostCapacityAndWatts} from "./servers.js";
@@ -92,6 +92,8 @@ export function findRequiredHosts(
 
     const servers = priced.find((other) => other.region === region);
     if (!servers) return [];
+
+    const others = listOtherServers(region, servers.server, rates);
     return {
       kind: "servers",
       region,
@@ -101,6 +103,7 @@ export function findRequiredHosts(
       isChosen:
         listChosenServerModels(rates)?.includes(servers.server) ||
         findChosenServerCount(rates.scenario.serverCount, region) !== undefined,
+      ...(others.length > 0 && {others}),
       withDrives: servers.drives.plan,
       size: evaluateAsNumbers(() => computeHostCapacityAndWatts(rates, servers.server, true)),
       isBareMetal: usesBareMetalNodes(rates.scenario),

@@ -75,9 +75,9 @@ export function canSplitBomRoleAcrossVms(role: BomComponentRole): boolean {
   return getBomComponentRoleDefinition(role).isDivisible === true;
 }
 
-/** Returns whether a role is a pool of VMs that has no quorum, but should not lose many nodes with one server. */
+/** Returns whether a role has no quorum, but holds copies of the same data. */
 export function isSpreadAcrossServers(role: BomComponentRole): boolean {
-  return !isControlPlaneOrEtcdBomRole(role) && !canSplitBomRoleAcrossVms(role) && !isObjectStorageBomLine({role});
+  return getBomComponentRoleDefinition(role).hasCopies === true;
 }
 
 /** Returns the rules for placing VMs on new servers, in plain numbers. */
@@ -170,7 +170,8 @@ export function convertBomLineToVmGroup(
     memoryGiB: Math.max(memoryGiB / parts, fillsServer ? host.memoryGiB : 0),
     diskGB: isOnDrives ? 0 : storageGB / parts,
     drivesGB: isOnDrives ? storageGB : 0,
-    iops: iops ?? 0
+    iops: iops ?? 0,
+    ...(fillsServer && {bareMetal: {cores, memoryGiB}})
   };
 }
 

@@ -1,7 +1,8 @@
-import {sort} from "d3-array";
+import {sort, sum} from "d3-array";
 import {
   maxFormula,
   productFormula,
+  sumFormula,
   sumOfProductsFormula,
   sumValues,
   sumValuesBy
@@ -30,10 +31,15 @@ import {findChosenServerCount} from "../../inputs/scenario/server-spec.js";
 import {hasChargebackPrices, listCustomVmSizes} from "../../inputs/scenario/vm-sizes.js";
 import {type BomLineMachines, getNodeOrInstanceCount, type TraceableBomLine} from "../base/bill.js";
 import type {DesignConstraints} from "../design/design.js";
-import {type HostCountLimitingFactor, type HostCountLowerBound, sumVmResource} from "../nodes/bin-packing.js";
+import {
+  type HostCountLimitingFactor,
+  type HostCountLowerBound,
+  type IdenticalHostGroup,
+  sumVmResource
+} from "../nodes/bin-packing.js";
+import {countBeside, sumWithSparesDown} from "../nodes/mixed-servers.js";
 import {createVmSizeLookupFormula} from "../nodes/node-catalog.js";
-import type {ServerPlacementRules} from "../nodes/server-packing.js";
-import {computeServerLowerBound, countServers} from "../nodes/server-packing.js";
+import {computeServerLowerBound, countServers, type ServerPlacementRules} from "../nodes/server-packing.js";
 import {
   type BomLinesHostedInRegion,
   convertBomLineToVmGroup,
@@ -53,6 +59,7 @@ import {
   needsDedicatedCores,
   roundUpToVmSizes
 } from "./host-packing.js";
+import {countOwnedServers, listOtherServers} from "./owned-servers.js";
 import {cacheByRates, createObjectDeduplicator, toAnonymousMachines} from "./price-cache.js";
 import {
   attributeCostToBomLine,
@@ -70,8 +77,9 @@ import {
   type TraceableCostLine,
   userSuppliedPriceDefaultProvenance
 } from "./pricing.js";
-import {chooseServerModel, getObjectStorageRedundancy, objectStorageServerCountFormula} from "./server-choice.js";
+import {chooseServerModel, getObjectStorageRedundancy} from "./server-choice.js";
 import {findQuote, getServerModelCostParameter, listChosenServerModels} from "./server-models.js";
+import {objectStorageServerCountFormula} from "./server-tco.js";
 import {
   buildHardDriveCostLines,
   buildServerCostLines,
@@ -79,7 +87,8 @@ import {
   computeServerMonthlyCost,
   createOnPremCostLine,
   getHardDrivePriceAndPower,
-  type HostCapacityAndWatts
+  type HostCapacityAndWatts,
+  type Site
 } from "./servers.js";
 
 /** Prices the new servers that a plan needs, and summarizes them by region. */
@@ -92,31 +101,70 @@ export function priceNewServers(
   const host = computeHostCapacityAndWatts(pricing, size, hasDrives);
   // A server that is given is priced even if a VM is too large for it. The evaluation marks that.
   const isGiven = pricing.serverModel !== undefined || listChosenServerModels(pricing)?.includes(size) === true;
-  const hasCapacity = branchOnModelValues((cores, memoryGiB) => cores > 0 && memoryGiB > 0, host.cores, host.memoryGiB);
-  const hosted = groupBomLinesByHostRegion(machines, host, pricing, isGiven && hasCapacity);
-
+  const hosted = groupBomLinesByHostRegion(machines, host, pricing, isGiven);
   const regions = hosted.flatMap((regionLines, index) =>
-    regionLines.lines.length ? [{place: index + 1, ...countRegionHosts(regionLines, host, pricing)}] : []
+    regionLines.lines.length ? {id: `region${index + 1}`, ...countRegionHosts(regionLines, size, host, pricing)} : []
   );
-  const hardwareLines = regions.flatMap(({place, summary: {region}, hosts, drives}) =>
-    priceRegionHardware(pricing, {place, region}, hosts, drives, size, host)
-  );
-  const read = (name: string) => toNumberFromOneSample(getServerModelCostParameter(name, size, pricing));
-  const {name = ""} = findQuote(size, pricing);
-  const server = {server: size, name, cores: read("cores"), memoryGiB: read("memory-gib"), diskTB: read("disk-tb")};
 
+  const bought = regions.map(({id, summary, hosts, drives}) => ({
+    lines: priceRegionHardware(pricing, {id, region: summary.region}, hosts, drives, size, host),
+    servers: {...summary, ...describeModel(size, pricing), ...computePowerDraw(summary, host, pricing)}
+  }));
+  const owned = regions.flatMap(({id, summary}) =>
+    listOtherServers(summary.region, size, pricing).map(({model, hosts: count}, index) => {
+      const ownedId = `${id}-owned${index + 1}`;
+      const capacity = computeHostCapacityAndWatts(pricing, model);
+      const cited = createExactLowPlanHigh(
+        createValueCitingScenarioField("ownHosts", "Servers that you have", "hosts", count)
+      );
+      const counts = {
+        hosts: createExactLowPlanHigh(count),
+        drives: createExactLowPlanHigh(0),
+        required: count,
+        reserve: 0
+      };
+      return {
+        lines: priceRegionHardware(pricing, {id: ownedId, region: summary.region}, cited, undefined, model, capacity),
+        servers: {
+          ...summary,
+          ...counts,
+          ...describeModel(model, pricing),
+          ...computePowerDraw(counts, capacity, pricing),
+          ownedId
+        }
+      };
+    })
+  );
+
+  const all = [...bought, ...owned];
   return {
-    lines: [...hardwareLines, ...priceExternalObjectStorage(plan, pricing)],
+    lines: [...all.flatMap(({lines}) => lines), ...priceExternalObjectStorage(plan, pricing)],
     unpriced: hosted.flatMap(({unpriced}) => unpriced),
-    hosts: regions.map(({summary}) => ({...summary, ...server, ...computePowerDraw(summary, host, pricing)}))
+    hosts: all.map(({servers}) => servers)
   };
+}
+
+function describeModel(server: string, pricing: PricingContext) {
+  const read = (name: string) => toNumberFromOneSample(getServerModelCostParameter(name, server, pricing));
+  const {name = ""} = findQuote(server, pricing);
+  return {server, name, cores: read("cores"), memoryGiB: read("memory-gib"), diskTB: read("disk-tb")};
+}
+
+/** Returns the servers that a cost line pays for, or `undefined` if its region has none. */
+export function findServersOfLine(
+  {id, region}: Pick<TraceableCostLine, "id" | "region">,
+  all: readonly ServersToBuyInRegion[]
+): ServersToBuyInRegion | undefined {
+  return (
+    all.find(({ownedId}) => ownedId && id.startsWith(`${ownedId}/`)) ?? all.find((servers) => servers.region === region)
+  );
 }
 
 /** Prices a region's servers and hard drives. The result is cached, because most months of a forecast add no server. */
 const priceRegionHardware = cacheByRates(
   (
     rates,
-    site: {readonly place: number; readonly region: string},
+    site: Site,
     hosts: LowPlanHigh<ModelValue>,
     drives: LowPlanHigh<ModelValue> | undefined,
     size: string,
@@ -138,7 +186,12 @@ function computePowerDraw(
   return {watts, wattsWithPue: watts * toNumberFromOneSample(getLikelyCostParameter("onprem/pue", pricing))};
 }
 
-function countRegionHosts(hosted: BomLinesHostedInRegion, host: HostCapacityAndWatts, pricing: PricingContext) {
+function countRegionHosts(
+  hosted: BomLinesHostedInRegion,
+  model: string,
+  host: HostCapacityAndWatts,
+  pricing: PricingContext
+) {
   const reserve = getLikelyCostParameter("onprem/reserve-hosts", pricing);
   const numbers = {
     lines: hosted.lines.map(pickBomLineHardwareNeeds),
@@ -146,15 +199,48 @@ function countRegionHosts(hosted: BomLinesHostedInRegion, host: HostCapacityAndW
     rules: getServerPlacementRules(pricing)
   };
   const {packing} = pricing;
-  const {plan, gaps} = packRegion(numbers, packing && (packing.gapsByRegion.get(hosted.region) ?? 0));
+  // No number of servers is enough if the hypervisor leaves them no capacity, so the smallest cluster is priced.
+  const hasCapacity = branchOnModelValues(
+    (...amounts) => Math.min(...amounts) > 0,
+    host.cores,
+    host.memoryGiB,
+    host.diskGB
+  );
+  const {plan, gaps} = hasCapacity
+    ? packRegion(numbers, packing && (packing.gapsByRegion.get(hosted.region) ?? 0))
+    : packRegion({...numbers, lines: []}, 0);
+  const others = listOtherServers(hosted.region, model, pricing);
+  const otherCount = sum(others, ({hosts}) => hosts);
 
   const bareMetal = new Set(hosted.lines.filter((line) => isBareMetalNodeLine(line, pricing)));
   const required = buildLowPlanHigh((bound) => {
-    const needs = countRequiredHosts(hosted.lines, bareMetal, bound, host, pricing);
-    return figure("Hosts", "hosts", createHostCountWithSparesFormula(gaps[bound]), reserve, ...needs);
+    const needs = hasCapacity
+      ? countRequiredHosts(hosted.lines, bareMetal, bound, host, pricing)
+      : [reserve, ...countAntiAffinityHosts(hosted.lines, bound, pricing)];
+    const alone = figure("Hosts", "hosts", createHostCountWithSparesFormula(gaps[bound]), reserve, ...needs);
+    if (!others.length || !hasCapacity) return alone;
+
+    // Each model that the user has stays in service.
+    const fewest = Math.min(1, countOwnedServers(hosted.region, model, pricing.scenario));
+    const saved = branchOnNestedModelValues(
+      {numbers, alone},
+      ({numbers, alone}) =>
+        alone - Math.max(fewest, countBeside(others, buildVmsAt(numbers, bound), numbers.setting.host, numbers.rules))
+    );
+    const replaced = createValueCitingScenarioField("ownHosts", "Replaced by your other servers", "hosts", saved);
+    return figure("Hosts of this model", "hosts")`{hosts}${alone} − {replaced by your other servers}${replaced}`;
   });
   const hosts = applyChosenCount(required, hosted.region, pricing);
-  const drives = countDriveServers(hosted.lines, hosts, host, pricing);
+  const allModels = otherCount
+    ? figure(
+        "Hosts of all models",
+        "hosts",
+        sumFormula,
+        hosts,
+        createValueCitingScenarioField("ownHosts", "Your other servers", "hosts", otherCount)
+      )
+    : hosts;
+  const drives = countDriveServers(hosted.lines, allModels, host, pricing);
 
   const summary = {
     region: hosted.region,
@@ -165,7 +251,7 @@ function countRegionHosts(hosted: BomLinesHostedInRegion, host: HostCapacityAndW
     reason: plan.reason,
     needs: plan.needs,
     gaps: gaps.plan,
-    used: computeUsedFraction(toNumbersFromOneSample(numbers), toNumberFromOneSample(hosts.plan) - numbers.rules.spares)
+    used: computeUsedFraction(toNumbersFromOneSample(numbers), toNumberFromOneSample(hosts.plan), others)
   };
   return {hosts, drives, summary};
 }
@@ -248,12 +334,15 @@ type Packable = ModelValuesAsNumbers<RegionLoad>;
 const buildVmsAt = ({lines, setting}: Packable, bound: LowPlanHighKey) =>
   lines.map((line) => limitToHostSize(convertBomLineToVmGroup(line, bound, setting), setting.host));
 
-/** Returns the utilization (0 to 1) of `count` hosts running a region's VMs: the highest of CPU, memory and disk. */
-function computeUsedFraction(region: Packable, count: number): number {
+/** Returns the utilization (0 to 1) of the hosts running a region's VMs: the highest of CPU, memory and disk. */
+function computeUsedFraction(region: Packable, count: number, others: readonly IdenticalHostGroup[]): number {
   const machines = buildVmsAt(region, "plan");
   const sizes = ["cores", "memoryGiB", "diskGB", "drivesGB"] as const;
-  const hostsByResource = sizes.map((size) => sumVmResource(machines, size) / region.setting.host[size]);
-  return count > 0 ? Math.min(1, Math.max(...hostsByResource.filter(Number.isFinite)) / count) : 0;
+  const servers = [{...region.setting.host, hosts: count}, ...others];
+  const fractions = sizes.map(
+    (size) => sumVmResource(machines, size) / sumWithSparesDown(servers, size, region.rules.spares)
+  );
+  return Math.min(1, Math.max(0, ...fractions.filter(Number.isFinite)));
 }
 
 /**
@@ -418,6 +507,11 @@ export interface ServersToBuyInRegion {
   readonly region: string;
   /** The server model: its parts, such as "32x512:7.68TB", or its ID in the price book, such as "one-socket" or "". */
   readonly server: string;
+  /**
+   * It is present if the user has these servers and the plan buys another model, and is the prefix of their cost lines.
+   * Such entries and their lines come after all others.
+   */
+  readonly ownedId?: string;
   /** The name that the user gave the server, or "". */
   readonly name: string;
   /** The physical cores of one server. */

@@ -6,6 +6,7 @@ import type {CostAssumptionRow, PriceRow} from "../../inputs/catalog/price-schem
 import type {NameToNumberMap} from "../../inputs/scenario/field-kinds.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
+import {getServerSpec} from "../../inputs/scenario/server-spec.js";
 import {findPriceRegion} from "../base/price-regions.js";
 import type {PlanCostBreakdown} from "./cost.js";
 
@@ -74,7 +75,7 @@ export function isPriceSuspicious(usd: number, known: number): boolean {
  * @param owner whose price the known price is, as worded in the warning, such as "Headroom's"
  */
 export function describeSuspiciousPrice(
-  {what, where, usd: known, unit}: PriceTableEntry,
+  {what, where, usd: known, unit}: Pick<PriceTableEntry, "what" | "where" | "usd" | "unit">,
   usd: number,
   owner: string
 ): string | undefined {
@@ -83,6 +84,13 @@ export function describeSuspiciousPrice(
   const name = [what, where].filter(Boolean).join(", ");
   const amount = (value: number) => [formatUpToTenDecimals(value), unit].filter(Boolean).join(" ");
   return `${name}: ${amount(usd)} is ${formatNumber(Math.round(times))}× ${direction} than ${owner} ${amount(known)}`;
+}
+
+/** Returns a warning if the price in the `server` setting is far from that of the price book's default server. */
+export function describeSuspiciousQuote(server: readonly string[], {host}: PriceBook): string | undefined {
+  const {usd = 0} = getServerSpec(server);
+  const known = host.find(({id}) => id === "onprem/server-usd")?.likely ?? 0;
+  return describeSuspiciousPrice({what: "Server quote", where: "", usd: known, unit: "USD"}, usd, "a typical server's");
 }
 
 /** Returns a warning, by price ID, for each custom or overridden price that is far from the built-in price. */

@@ -81,14 +81,15 @@ export interface PricingContext extends RateContext, Pick<DesignConstraints, "se
   readonly parts?: readonly PricingContext[];
   /** Whether the fleet can have outgrown the servers that the user chose, so that more or larger ones are priced. */
   readonly outgrowsChosenServers?: boolean;
-  /** Samples the forecast that a server is chosen for. Without it, the server is chosen for today's VMs. */
-  readonly forecast?: (() => BillsOverForecast) | undefined;
+  /** Lists the periods that a server is chosen for. Without it, the server is chosen for today's VMs. */
+  readonly forecast?: (() => readonly PeriodBill[]) | undefined;
 }
 
-/** The on-premises BOM lines at evenly spaced times after today, up to a planning horizon of `months`. */
-export interface BillsOverForecast {
-  readonly months: number;
-  readonly bills: readonly (readonly TraceableBomLine[])[];
+/** The on-premises BOM lines of a purchase period, which lasts from month `start` until month `end`. */
+export interface PeriodBill {
+  readonly start: number;
+  readonly end: number;
+  readonly bill: readonly TraceableBomLine[];
 }
 
 /**
@@ -100,7 +101,7 @@ export function createPricingContext(
   scenario: Scenario,
   catalog: Catalog,
   {serverModel, packing, deployed, enlargesChosenPools = false}: DesignConstraints = {},
-  forecast?: () => BillsOverForecast
+  forecast?: () => readonly PeriodBill[]
 ): PricingContext | undefined {
   const {prices: book} = catalog;
   for (const [id, value] of Object.entries(scenario.prices)) {

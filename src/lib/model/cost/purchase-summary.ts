@@ -45,6 +45,7 @@ import {
 import {
   computeBomLineCostWeights,
   countHostEquivalents,
+  findServersOfLine,
   groupPricedBomLinesByRegion,
   isChargebackLine,
   type ServersToBuyInRegion
@@ -110,14 +111,17 @@ function getLineIdentity({id: lineId, role, region, managementCluster}: Traceabl
 }
 
 function listServerOrders({lines, hosts}: CostLinesWithHardware, pricing: PricingContext): HardwareOrder[] {
-  const server = hosts[0]?.server ?? "";
   const servers = lines.filter(({kind}) => kind === "server");
-  if (!servers.length) return [];
-  const counts = servers.map(({id, quantity}) => labelValueWithPlanSection(id, quantity));
-  const count = sumValues("Hosts", "hosts", counts);
-  const cores = getServerModelCostParameter("cores", server, pricing);
-  const memoryGiB = getServerModelCostParameter("memory-gib", server, pricing);
-  return [{id: "host", count, cores, memoryGiB}];
+  return groups(servers, (line) => findServersOfLine(line, hosts)?.server ?? "").map(([server, same], index) => ({
+    id: index ? `host${index + 1}` : "host",
+    count: sumValues(
+      "Hosts",
+      "hosts",
+      same.map(({id, quantity}) => labelValueWithPlanSection(id, quantity))
+    ),
+    cores: getServerModelCostParameter("cores", server, pricing),
+    memoryGiB: getServerModelCostParameter("memory-gib", server, pricing)
+  }));
 }
 
 /** Counts the cloud instances to order by type, or the on-premises VMs by size, using the planned type or size. */
@@ -304,7 +308,10 @@ function allocateServerShares(
   cost: CostLinesWithHardware,
   pricing: PricingContext
 ) {
-  const hosts = cost.lines.find((line) => line.kind === "server" && line.region === region)?.quantity;
+  const counts = cost.lines.flatMap((line) =>
+    line.kind === "server" && line.region === region ? [line.quantity] : []
+  );
+  const hosts = counts.length > 1 ? sumValues("Hosts of all models", "hosts", counts) : counts[0];
   if (!hosts || !lines.length) return new Map<string, LowPlanHigh<ModelValue>>();
   const weights = computeBomLineCostWeights(lines, pricing);
   const totalWeight = sumValues("Total allocation weight", "", weights);

@@ -57,12 +57,16 @@ const afterStorageController = formula("max(0, {total} − {storage controller} 
 function hasStorageController(pricing: RateContext): boolean {
   return (
     listFleetProviders(pricing.scenario).some((id) => getProviderMetadata(id).isHyperconverged) ||
-    ["onprem/cvm-cores", "onprem/cvm-memory-gib"].some((id) => isUserSupplied(id, pricing))
+    ["onprem/cvm-cores", "onprem/cvm-memory-gib", "onprem/cvm-disk-tb"].some((id) => isUserSupplied(id, pricing))
   );
 }
 
 /** The formula for a host's usable disk space in GB, allowing for replication and the maximum fill ratio. */
 const usableDisk = formula("{raw TB} × 1000 / max(1, {replicas}) × {maximum fill ratio}");
+const usableAfterController = formula(
+  "max(0, {raw TB} − {storage controller}) × 1000 / max(1, {replicas}) × {maximum fill ratio}"
+);
+const storageInputs = ["replication-factor", "fill-limit"];
 
 /**
  * The formula for a host's average power draw in watts. Headroom defines the formula, and takes its coefficients from
@@ -88,16 +92,19 @@ function buildHostCapacityAndWatts(pricing: RateContext, size = "", hasDrives = 
   return {
     cores: allocatable("Cores", "cores", "cores"),
     memoryGiB: allocatable("Memory", "GiB", "memory-gib"),
-    diskGB: fromParameters("Usable disk per host", "GB", usableDisk, "disk-tb", "replication-factor", "fill-limit"),
+    diskGB:
+      hasStorageController(pricing) && !usesBareMetalNodes(pricing.scenario)
+        ? fromParameters(
+            "Usable disk per host",
+            "GB",
+            usableAfterController,
+            "disk-tb",
+            "cvm-disk-tb",
+            ...storageInputs
+          )
+        : fromParameters("Usable disk per host", "GB", usableDisk, "disk-tb", ...storageInputs),
     drivesGB: hasDrives
-      ? fromParameters(
-          "Usable hard drive capacity per host",
-          "GB",
-          usableDisk,
-          "drives-tb",
-          "replication-factor",
-          "fill-limit"
-        )
+      ? fromParameters("Usable hard drive capacity per host", "GB", usableDisk, "drives-tb", ...storageInputs)
       : createValueCitingScenarioField("hosts", "Hard drive capacity per host", "GB", 0),
     iops: getLikelyCostParameter("onprem/disk-iops", pricing),
     watts: fromParameters("Power draw per host", "W", hostWatts, ...processorInputs, ...otherInputs)
@@ -193,8 +200,8 @@ function computeMonthlyCost(
   );
 }
 
-/** The region that equipment is installed in. `place` is its index in the scenario's list of regions, starting at 1. */
-type Site = {readonly place: number; readonly region: string};
+/** The region that equipment is installed in. `id`, such as "region1", is the prefix of its cost lines. */
+export type Site = {readonly id: string; readonly region: string};
 
 /** Builds the cost lines for a region's servers: licenses, depreciation, support, electricity and rack space. */
 export function buildServerCostLines(
@@ -207,7 +214,7 @@ export function buildServerCostLines(
   const rate = input("licence-usd-per-core");
   const license = figure("Monthly license cost per server", "USD/host-month", yearlyShare, input("cores"), rate);
   const fields = {kind: "licence", item: "Licences", priced: "licence-usd-per-core", unit: "host-month"} as const;
-  const licenses = {...fields, id: `region${site.place}/licence`, region: site.region};
+  const licenses = {...fields, id: `${site.id}/licence`, region: site.region};
   const hasLicense = branchOnModelValues((usd) => usd > 0, license);
 
   const priced = findQuote(size, pricing).usd === undefined ? getServerPriceId(size) : "";
@@ -227,7 +234,7 @@ export function buildHardDriveCostLines(
 }
 
 function priceEquipment(
-  {place, region, kind, item, priced}: Site & Pick<HostLine, "kind" | "item" | "priced">,
+  {id: siteId, region, kind, item, priced}: Site & Pick<HostLine, "kind" | "item" | "priced">,
   {price, watts, support: rate}: Equipment,
   count: LowPlanHigh<ModelValue>,
   pricing: RateContext
@@ -241,7 +248,7 @@ function priceEquipment(
     quantity: LowPlanHigh<ModelValue>
   ) => {
     const idSuffix = kind === "server" || fields.kind === kind ? fields.kind : `${kind}-${fields.kind}`;
-    return createOnPremCostLine({id: `region${place}/${idSuffix}`, region, ...fields}, price, quantity, pricing);
+    return createOnPremCostLine({id: `${siteId}/${idSuffix}`, region, ...fields}, price, quantity, pricing);
   };
 
   const unit = "host-month";

@@ -75,6 +75,8 @@ export interface DesignConstraints {
   readonly minCounts?: Readonly<Record<string, number>> | undefined;
   /** The hosts to evaluate the VMs against. By default, they are the fewest that carry them. Prices do not change. */
   readonly hosts?: readonly RegionHosts[] | undefined;
+  /** Whether the plan stops at the BOM, as it does without a price book. */
+  readonly isUnpriced?: boolean;
   /** The ID of the server model to buy. */
   readonly serverModel?: string | undefined;
   /** An earlier packing of VMs onto `serverModel`, which simulations reuse because packing is slow. */

@@ -1,7 +1,7 @@
 // Declares the on-premises part of a design: the VMs that run in each region, and the hosts that it has for them.
 
 import {groups, max} from "d3-array";
-import type {HostResourceAmounts, IdenticalVmGroup} from "../nodes/bin-packing.js";
+import type {HostResourceAmounts, IdenticalHostGroup, IdenticalVmGroup} from "../nodes/bin-packing.js";
 import type {ServerPlacementRules} from "../nodes/server-packing.js";
 
 /** The VMs of one node pool. Sizes are per VM. */
@@ -41,6 +41,13 @@ export interface PurchasedServers extends RegionHardware, ServerPlacementRules {
   /** What one server with hard drives offers to VMs. */
   readonly size: HostResourceAmounts;
   readonly isBareMetal: boolean;
+  /** The servers of other models that the user has here. `count` excludes them, and `withDrives` includes them. */
+  readonly others?: readonly OwnedServers[];
+}
+
+/** Servers of one model that the user has, with what each offers to VMs. */
+export interface OwnedServers extends IdenticalHostGroup {
+  readonly model: string;
 }
 
 export type HostDimension = "cores" | "memoryGiB" | "diskGB";

@@ -14,9 +14,15 @@ import type {
   RegionHosts,
   Reservation
 } from "../design/hosts.js";
-import type {IdenticalHostGroup} from "../nodes/bin-packing.js";
-import {canFitVmsOnHosts, countHostsForLoad, findOversizedVmResource, sumVmResource} from "../nodes/bin-packing.js";
-import {countAntiAffinityServers, countServers} from "../nodes/server-packing.js";
+import {
+  canFitVmsOnHosts,
+  findOversizedVmResource,
+  type IdenticalHostGroup,
+  type IdenticalVmGroup,
+  sumVmResource
+} from "../nodes/bin-packing.js";
+import {countBeside, sumWithSparesDown} from "../nodes/mixed-servers.js";
+import {countAntiAffinityServers} from "../nodes/server-packing.js";
 
 /** The use of one resource of a region's hosts. */
 export interface HostUtilization {
@@ -121,18 +127,18 @@ function compareTotals(load: HostedLoad, sizes: readonly IdenticalHostGroup[], e
 
 /** Object storage counts against the servers' hard drives if they have any, and otherwise against the VMs' disks. */
 function measureServers(load: HostedLoad, servers: PurchasedServers): Usage[] {
-  const {count, spares, withDrives, size} = servers;
+  const {count, spares, withDrives, size, others = []} = servers;
   const {vms, objectTB, isObjectStorageExternal} = load;
-  const available = Math.max(0, count - spares);
+  const otherCount = sum(others, ({hosts}) => hosts);
+  const available = Math.max(0, count + otherCount - spares);
   const objectGB = isObjectStorageExternal || withDrives ? 0 : 1000 * objectTB;
-  const required = vms.some((vm) => findOversizedVmResource(vm, size))
-    ? Number.POSITIVE_INFINITY
-    : Math.max(
-        countServers(vms, size, servers).hosts,
-        countHostsForLoad(sumVmResource(vms, "diskGB") + objectGB, size.diskGB)
-      );
+  const bucket = {id: "", group: null, count: 1, cores: 0, memoryGiB: 0, diskGB: objectGB, drivesGB: 0, iops: 0};
+  const required = countRequiredServers(objectGB ? [...vms, bucket] : vms, servers) + otherCount - spares;
 
-  const totals = compareTotals(load, [{...size, hosts: available}], objectGB);
+  const total = (dimension: HostDimension) =>
+    sumWithSparesDown([{...size, hosts: count}, ...others], dimension, spares);
+  const pooled = {...size, hosts: 1, cores: total("cores"), memoryGiB: total("memoryGiB"), diskGB: total("diskGB")};
+  const totals = compareTotals(load, [pooled], objectGB);
   const members = countAntiAffinityServers(vms, servers);
   const amounts: Amounts[] = servers.isBareMetal
     ? [
@@ -154,6 +160,12 @@ function measureServers(load: HostedLoad, servers: PurchasedServers): Usage[] {
   return servers.isChosen ? usages.map((usage) => ({...usage, isChosen: true})) : usages;
 }
 
+/** Counts the servers of the purchased model that VMs require, including spares. It is infinite if one does not fit. */
+function countRequiredServers(vms: readonly IdenticalVmGroup[], servers: PurchasedServers): number {
+  const {size, others = []} = servers;
+  return vms.some((vm) => findOversizedVmResource(vm, size)) ? Infinity : countBeside(others, vms, size, servers);
+}
+
 /** Like `markShortage()`, but full disks do not hide that the VMs could not be placed with larger disks either. */
 function markServerShortage(
   amounts: readonly Amounts[],
@@ -167,9 +179,7 @@ function markServerShortage(
   if (!exceeded.length || !exceeded.every(isDisk)) return usages;
 
   const diskless = vms.map((vm) => ({...vm, diskGB: 0}));
-  const canPlace =
-    !diskless.some((vm) => findOversizedVmResource(vm, servers.size)) &&
-    countServers(diskless, servers.size, servers).hosts <= servers.count - servers.spares;
+  const canPlace = countRequiredServers(diskless, servers) <= servers.count;
   const fullest = canPlace
     ? undefined
     : greatest(

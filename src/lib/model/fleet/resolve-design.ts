@@ -85,13 +85,16 @@ export function findCountedFleet(scenario: Scenario, catalog: Catalog): Scenario
   const {basis, layout, managementClusters, minManagementClusters} = scenario;
   const isChosen =
     layout === "single" || layout === "sharded" || managementClusters !== "auto" || minManagementClusters !== "none";
-  const isBuilt = listExistingNodeGroups(scenario).length || getOwnedHardware(scenario)?.clusters.length;
-  if (basis !== "demand" || isChosen || isBuilt) return scenario;
+  if (basis !== "demand" || isChosen || hasBuiltClusters(scenario)) return scenario;
 
   const growth = resolveGrowth(scenario, catalog);
   const peak = findPeak(0, findPeriodEnd(0, growth), growth);
   return isFleetSmallerOrEqual(peak, scenario) ? scenario : withFleetSize(scenario, peak);
 }
+
+/** Returns whether management clusters are already running or approved. */
+export const hasBuiltClusters = (scenario: Scenario): boolean =>
+  Boolean(listExistingNodeGroups(scenario).length || getOwnedHardware(scenario)?.clusters.length);
 
 /** Counts each subfleet's management clusters at the peak of the first purchase period, if a new plan starts with them. */
 const countForFirstPeriod = memoize((scenario: Scenario, catalog: Catalog): DesignConstraints["minCounts"] => {

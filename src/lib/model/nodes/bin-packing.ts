@@ -203,6 +203,8 @@ export interface IdenticalVmGroup extends HostResourceAmounts {
   readonly perHost?: number;
   /** Whether these are the nodes of a pool without a `group`, which new servers keep apart too. */
   readonly isSpread?: boolean;
+  /** What a bare-metal node requires of its server, although it occupies all of it. */
+  readonly bareMetal?: CoresAndMemory;
 }
 
 /** The resources that a host offers or a VM uses. Storage is pooled across hosts, so a VM's disk can span several. */

@@ -1,4 +1,4 @@
-// Counts the new servers for a region's VMs, with each pool spread over servers and the servers spread over zones.
+// Counts the new servers for a region's VMs, with copies of data on separate servers and servers spread over zones.
 
 import {max, range, sum} from "d3-array";
 import {
@@ -36,7 +36,7 @@ export function computeServerLowerBound(
 
 /**
  * Returns the number of servers that anti-affinity requires, excluding spares. A control plane or etcd regains its
- * redundancy while a server is down. Other pools tolerate a lost node, so one of their nodes can run on a spare.
+ * redundancy while a server is down. Pools with copies of data tolerate a lost node, so one of their nodes can run on a spare.
  */
 export function countAntiAffinityServers(
   vms: readonly IdenticalVmGroup[],
@@ -67,7 +67,7 @@ function packZone(vms: readonly IdenticalVmGroup[], host: HostResourceAmounts, {
 }
 
 /** Limits each pool's VMs per server to its number of rules. The VMs that normally run on a spare can go anywhere. */
-function applyAntiAffinity(
+export function applyAntiAffinity(
   vms: readonly IdenticalVmGroup[],
   {spares, vmsPerRule}: Omit<ServerPlacementRules, "zones">
 ): IdenticalVmGroup[] {
@@ -83,7 +83,7 @@ function applyAntiAffinity(
 }
 
 /** Deals the VMs out to the zones in turn. Storage is pooled across the region, so the zones' VMs have no disks. */
-function divideAmongZones(vms: readonly IdenticalVmGroup[], zones: number): IdenticalVmGroup[][] {
+export function divideAmongZones(vms: readonly IdenticalVmGroup[], zones: number): IdenticalVmGroup[][] {
   const byZone = range(zones).map((): IdenticalVmGroup[] => []);
   let dealt = 0;
   for (const pool of vms.filter(({cores}) => cores > 0)) {

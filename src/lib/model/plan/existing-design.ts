@@ -1,6 +1,6 @@
 // Plans a fleet on the nodes of a running management cluster, and finds the resizes that they need.
 
-import {greatest} from "d3-array";
+import {greatest, groups, sum} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
@@ -8,7 +8,8 @@ import {getOwnedHardware} from "../../inputs/scenario/approval.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {createSizingContext} from "../base/context.js";
 import {hasExistingHostInventory} from "../cost/existing-hosts.js";
-import {listOwnedServers} from "../cost/owned-servers.js";
+import {countOwnedServers, listOtherServers, listOwnedServers} from "../cost/owned-servers.js";
+import {createPricingContext, type PricingContext} from "../cost/pricing.js";
 import {type Design, isOwnedPool, listClusters} from "../design/design.js";
 import {findServerModel, type ListedHosts, type RegionHosts} from "../design/hosts.js";
 import {findInstalledDesign, listOwnedNodeGroups} from "../fleet/owned-pools.js";
@@ -53,10 +54,21 @@ export function listInstalledHosts({scenario, design}: Plan): ListedHosts[] {
 export const listOwnedHosts = memoize((planned: Plan): RegionHosts[] => {
   const {scenario, design} = planned;
   const [required] = design.hosts;
-  if (required?.kind === "servers")
-    return listOwnedServers(scenario).flatMap(({region, model = "", count = 0, withDrives = 0, objectTB = 0}) =>
-      model === required.model ? {...required, region, count, withDrives: Math.min(count, withDrives), objectTB} : []
-    );
+  if (required?.kind === "servers") {
+    const pricing = createPricingContext(scenario, getPlanOrigin(planned).catalog) as PricingContext;
+    return groups(listOwnedServers(scenario), ({region}) => region).flatMap(([region, owned]) => {
+      const count = countOwnedServers(region, required.model, scenario);
+      const others = listOtherServers(region, required.model, pricing);
+      const total = count + sum(others, ({hosts}) => hosts);
+      const withDrives = Math.min(
+        total,
+        sum(owned, (servers) => servers.withDrives)
+      );
+      return total
+        ? {...required, region, count, others, withDrives, objectTB: sum(owned, ({objectTB}) => objectTB)}
+        : [];
+    });
+  }
 
   const recorded = getOwnedHardware(scenario)?.hosts.filter(({kind}) => kind === required?.kind) ?? [];
   if (required?.kind === "reserved")

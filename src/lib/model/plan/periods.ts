@@ -219,8 +219,15 @@ function resize(
     catalog
   );
 
-  const replacesServers = constraints.serverModel !== undefined && outgrowsServers(plan);
-  return {plan: replacesServers ? planFleet(scenario, {...plan.constraints, serverModel: undefined}) : plan, moved};
+  if (constraints.serverModel === undefined || !outgrowsServers(plan)) return {plan, moved};
+
+  // The automatic server replaces one that the user chose.
+  const automatic = planFleet({...growth.scenario, server: [], serverSize: "auto", serverCount: []}, {});
+  const replaced = planFleet(scenario, {...plan.constraints, serverModel: findServerModel(automatic.design.hosts)});
+  return {
+    plan: outgrowsServers(replaced) ? planFleet(scenario, {...plan.constraints, serverModel: undefined}) : replaced,
+    moved
+  };
 }
 
 /** Returns whether a plan has a node that is larger than its servers. */

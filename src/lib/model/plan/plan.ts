@@ -1,6 +1,7 @@
 // Runs the model's pipeline: demand, design, evaluation and prices. See docs/contributing/architecture.md.
 
-import type {LowPlanHigh} from "../../common/engine/estimates.js";
+import {sum} from "d3-array";
+import {buildLowPlanHigh, type LowPlanHigh} from "../../common/engine/estimates.js";
 import {
   defineLazyProperties,
   type Evaluator,
@@ -10,7 +11,7 @@ import {
   toNumbersFromOneSample
 } from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
-import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import type {Scenario, ScenarioInput} from "../../inputs/scenario/fields.js";
 import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import {getRegionPriceBookId, viewFromRegion} from "../../inputs/scenario/region-providers.js";
@@ -21,17 +22,18 @@ import {interpolatePublishedControlPlaneSizes, mapNodeGroupSizeFields, type Node
 import {findLargestManagementCluster} from "../cluster/size-cluster.js";
 import {findRequiredHosts, listHostedLoads} from "../cost/design-hosts.js";
 import {price} from "../cost/price.js";
-import {createPricingContext} from "../cost/pricing.js";
+import {createPricingContext, type PeriodBill} from "../cost/pricing.js";
 import {provisionDesign} from "../cost/provision.js";
 import type {ManagementClusterDemand} from "../demand/demand.js";
 import type {DesignConstraints, ManagementClusterDesign, SubfleetPlacement, TraceableDesign} from "../design/design.js";
 import {evaluate} from "../evaluation/evaluate.js";
+import {resolveGrowth} from "../fleet/calendar.js";
 import {findLimitForcingMoreManagementClusters} from "../fleet/cluster-count.js";
 import {checkProviderQuotas, sumManagementResourcesByRegion} from "../fleet/quotas.js";
-import {resolveDesign} from "../fleet/resolve-design.js";
+import {hasBuiltClusters, resolveDesign} from "../fleet/resolve-design.js";
 import {summarizeDesign, type UnpricedPlanWithSizingDetails} from "../fleet/size-fleet.js";
 import {toPlacement} from "../fleet/subfleets.js";
-import {sampleLaterBills} from "./later-bills.js";
+import {planPeriods} from "./periods.js";
 import type {Plan, TraceablePlan} from "./values.js";
 
 export type {Plan, TraceablePlan};
@@ -58,8 +60,8 @@ export function buildTraceablePlan(
   const scenario = completeScenario(input, catalog);
 
   const resolved = resolveDesign(scenario, catalog, constraints);
-  const forecast = lazy(() => sampleLaterBills(scenario, resolved.design, catalog));
-  const pricing = createPricingContext(scenario, catalog, constraints, forecast);
+  const forecast = constraints.deployed ? undefined : lazy(() => listPeriodBills(scenario, catalog, constraints));
+  const pricing = constraints.isUnpriced ? undefined : createPricingContext(scenario, catalog, constraints, forecast);
   const {bill, ...priced} = price(resolved.design, resolved.demand, pricing);
 
   const hosted = lazy(() => {
@@ -101,6 +103,23 @@ export function buildTraceablePlan(
   });
   origins.set(evaluation, {planned, sizing, placement: resolved.placement, catalog, evaluator: getActiveEvaluator()});
   return planned;
+}
+
+/** Lists what each purchase period runs on premises, so that one server can be chosen for all of them. */
+function listPeriodBills(scenario: Scenario, catalog: Catalog, constraints: DesignConstraints): PeriodBill[] {
+  const planFleet = (fleet: Scenario, given: DesignConstraints) => plan(fleet, catalog, {...given, isUnpriced: true});
+  const {periods} = planPeriods({
+    current: planFleet(scenario, constraints),
+    stock: {hosts: [], isShort: false, isBuilt: hasBuiltClusters(scenario)},
+    growth: resolveGrowth(scenario, catalog),
+    catalog,
+    planFleet
+  });
+  return periods.map(({start, end, plan: {bill}}) => ({
+    start,
+    end,
+    bill: bill.filter(({region}) => getRegionPriceBookId(region, scenario) === "onprem")
+  }));
 }
 
 /** A plan with the intermediate results from which it was built. */
@@ -169,7 +188,8 @@ export function getPlanHardwareTotals(plan: Pick<Plan, "provisioned" | "totals">
 
 /** Returns the number of physical servers that a plan buys, or `undefined` if it buys none. */
 export function getPurchasedServerCount(bought: Plan["provisioned"]): LowPlanHigh | undefined {
-  return bought?.orders.find(({id}) => id === "host")?.count;
+  const servers = bought?.orders.filter(({id}) => /^host\d*$/.test(id)) ?? [];
+  return servers.length ? buildLowPlanHigh((bound) => sum(servers, ({count}) => count[bound])) : undefined;
 }
 
 function buildTotalPaths(prefix: string, nodes: string): PlanHardwareTotals["paths"] {

@@ -3,6 +3,7 @@
 import {sum} from "d3-array";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {usesBareMetalNodes} from "../../../inputs/scenario/scenario.js";
+import {findServersOfLine} from "../../../model/cost/hosts.js";
 import {getHypervisorName, HYPERVISOR_LICENSE_NAME, hasHypervisorLicensePrice} from "../../../model/cost/licenses.js";
 import type {Plan} from "../../../model/plan/values.js";
 import {roundToNearestCent} from "../prepayments.js";
@@ -18,9 +19,9 @@ export function addHypervisorLicense(item: UndatedItem, {cost, scenario}: Plan, 
   if (!servers || usesBareMetalNodes(scenario)) return [item];
 
   const usd = sum(cost?.lines ?? [], (line) =>
-    line.kind === "licence" && line.region === servers.region ? line.month.plan : 0
+    line.kind === "licence" && findServersOfLine(line, cost?.hosts ?? []) === servers ? line.month.plan : 0
   );
-  const monthly = roundToNearestCent((usd * quantity) / servers.hosts.plan);
+  const monthly = roundToNearestCent((usd * quantity) / (servers.hosts.plan || 1));
   const license: UndatedItem = {
     kind: "license",
     name: HYPERVISOR_LICENSE_NAME,

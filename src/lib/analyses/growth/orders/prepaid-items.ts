@@ -5,13 +5,18 @@ import {roundToCents} from "../../../common/engine/formula-compiler.js";
 import {describeServerSize} from "../../../inputs/scenario/server-spec.js";
 import {getCloudRegionToDeployIn} from "../../../model/base/price-regions.js";
 import {listExpenses} from "../../../model/cost/bom-costs.js";
+import {findServersOfLine} from "../../../model/cost/hosts.js";
 import {serverCostCategories} from "../../../model/cost/pricing.js";
 import type {Plan} from "../../../model/plan/values.js";
 import {listOneTimePrepayments} from "../owned-lots.js";
-import type {MonthlyServerAndCommitmentCost, ServerOrCloudCommitment} from "../prepayments.js";
-import {isHardwareAsset, roundToNearestCent} from "../prepayments.js";
-import type {Holding, Product, UndatedItem} from "./item.js";
-import {mergeHoldings} from "./item.js";
+import {
+  getHardwareKind,
+  isHardwareAsset,
+  type MonthlyServerAndCommitmentCost,
+  roundToNearestCent,
+  type ServerOrCloudCommitment
+} from "../prepayments.js";
+import {type Holding, mergeHoldings, type Product, type UndatedItem} from "./item.js";
 
 /** Lists the servers, drives and cloud commitments that are bought or renewed in a month. */
 export function listAssetItems(
@@ -49,11 +54,11 @@ export function listLotHoldings(lots: readonly ServerOrCloudCommitment[], plan: 
   return mergeHoldings(lots.map((lot) => ({product: describe(lot), quantity: lot.units, unitMonthly: 0})));
 }
 
-function describeHardware({family, region}: ServerOrCloudCommitment, {cost}: Plan): Product {
+function describeHardware({kind, family, region}: ServerOrCloudCommitment, {cost}: Plan): Product {
   if (family === "drives")
     return {kind: "drives", name: "Hard drives", specification: "One set per server", region, unit: "sets"};
 
-  const server = cost?.hosts[0];
+  const server = cost?.hosts.find((each) => getHardwareKind(family, region, each.server) === kind) ?? cost?.hosts[0];
   if (!server)
     return {kind: "server", name: "Host", specification: "Same as your existing hosts", region, unit: "hosts"};
 
@@ -80,6 +85,7 @@ function computeRunningCostPerUnit({family, region}: ServerOrCloudCommitment, {c
     (line) =>
       serverCostCategories.includes(line.kind) &&
       line.region === region &&
+      !findServersOfLine(line, cost?.hosts ?? [])?.ownedId &&
       line.id.includes("drives") === (family === "drives")
   );
   const units = lines.find(({upfront}) => upfront)?.quantity.plan;

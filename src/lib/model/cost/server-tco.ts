@@ -1,0 +1,238 @@
+// Prices server models over the purchase periods of a forecast, and finds the cheapest.
+
+import {cross, least, sort, sum} from "d3-array";
+import {formula} from "../../common/engine/formula.js";
+import {evaluateAsNumbers, type ModelValuesAsNumbers} from "../../common/engine/value.js";
+import {findChosenServerCount} from "../../inputs/scenario/server-spec.js";
+import type {OwnedServers} from "../design/hosts.js";
+import {
+  countHostsForLoad,
+  type HostResourceAmounts,
+  type IdenticalVmGroup,
+  sumVmResource
+} from "../nodes/bin-packing.js";
+import {countBeside} from "../nodes/mixed-servers.js";
+import {computeServerLowerBound, countServers, type ServerPlacementRules} from "../nodes/server-packing.js";
+import {
+  convertBomLineToVmGroup,
+  getHostCapacityAndOvercommit,
+  type HostCapacityAndOvercommit,
+  limitToHostSize
+} from "./host-packing.js";
+import {countOwnedServers, listOtherServers, listOwnedServers} from "./owned-servers.js";
+import type {BomLineHardwareNeeds, PeriodBill, PricingContext, RateContext} from "./pricing.js";
+import {getServerModelCostParameter} from "./server-models.js";
+import {computeHostCapacityAndWatts, computeServerMonthlyCost} from "./servers.js";
+
+/**
+ * The formula for the number of servers that get hard drives for object storage: enough to hold the data and to keep
+ * each replica on a separate server, plus spares.
+ */
+export const objectStorageServerCountFormula = formula(
+  "min({hosts}, max(ceil({GB} / {hard drive GB per server}), ceil({replicas})) + ceil({spare hosts}))"
+);
+
+/** The price of one piece of equipment and its amortized monthly cost, in USD. */
+interface Costs {
+  readonly usd: number;
+  readonly monthlyUsd: number;
+}
+
+export interface Offer extends Costs {
+  readonly model: string;
+  /** What the server offers to VMs if it has hard drives. */
+  readonly setting: ModelValuesAsNumbers<HostCapacityAndOvercommit>;
+}
+
+/** Offers with the same cores and memory. They differ in their SSDs, which do not affect bin-packing. */
+export type Shape = readonly [Offer, ...Offer[]];
+
+export type LinesByRegion = readonly (readonly BomLineHardwareNeeds[])[];
+
+/** What each region runs from month `start` until month `end`. */
+export interface Load extends Omit<PeriodBill, "bill"> {
+  readonly lines: LinesByRegion;
+}
+
+interface Terms {
+  /** The depreciation period in months. */
+  readonly lifetime: number;
+  readonly drives: Costs & {readonly copies: number};
+}
+
+interface Problem extends Terms {
+  /** Today's load, followed by that of each period. */
+  readonly loads: readonly Load[];
+  readonly rules: ServerPlacementRules;
+  readonly pricing: PricingContext;
+}
+
+export function describeOffer(model: string, rates: RateContext) {
+  return {
+    model,
+    setting: getHostCapacityAndOvercommit(rates, computeHostCapacityAndWatts(rates, model, true)),
+    usd: getServerModelCostParameter("server-usd", model, rates),
+    monthlyUsd: computeServerMonthlyCost(rates, model)
+  };
+}
+
+interface Outcome {
+  readonly model: string;
+  readonly hasDrives: boolean;
+  /** The number of servers that today's VMs need beyond the user's count. */
+  readonly missing: number;
+  readonly tco: number;
+}
+
+const compareOutcomes = (a: Outcome, b: Outcome): number => a.missing - b.missing || a.tco - b.tco;
+
+/** Lists the VMs of each region under each load, with object storage on hard drives. */
+function listVms({setting}: Offer, {loads, pricing}: Problem): IdenticalVmGroup[][][] {
+  const toVms = (line: BomLineHardwareNeeds) =>
+    limitToHostSize(convertBomLineToVmGroup(line, "plan", setting), setting.host);
+  return pricing.scenario.regions.map((_, index) => loads.map(({lines}) => (lines[index] ?? []).map(toVms)));
+}
+
+const listDriveOptions = (vms: readonly IdenticalVmGroup[][][]): boolean[] =>
+  vms.flat(2).some(({drivesGB}) => drivesGB) ? [false, true] : [false];
+
+const hasCapacity = ({setting: {host}}: Offer): boolean => Math.min(host.cores, host.memoryGiB, host.diskGB) > 0;
+
+/** Finds the cheapest offer for a user who has no servers. */
+export function findCheapest(shapes: readonly Shape[], problem: Problem): Outcome {
+  const {rules} = problem;
+  const assess = (
+    shape: Shape,
+    countHosts: (vms: readonly IdenticalVmGroup[], host: HostResourceAmounts) => number
+  ) => {
+    const [first] = shape;
+    if (!hasCapacity(first)) return computeTco(first, false, [], problem);
+
+    const vms = listVms(first, problem);
+    const diskless = {...first.setting.host, diskGB: Infinity, drivesGB: Infinity};
+    const totals = vms.map((loads) =>
+      loads.map((load) => ({
+        hosts: load.length && countHosts(load, diskless),
+        diskGB: sumVmResource(load, "diskGB"),
+        objectGB: sumVmResource(load, "drivesGB")
+      }))
+    );
+
+    const outcomes = cross(shape, listDriveOptions(vms), (offer, hasDrives) => {
+      const {host} = offer.setting;
+      const regions = totals.map((loads) => ({
+        needs: loads.map(({hosts, diskGB, objectGB}) => {
+          const forDisks = countHostsForLoad(diskGB + (hasDrives ? 0 : objectGB), host.diskGB);
+          const forDrives = hasDrives ? countHostsForLoad(objectGB, host.drivesGB) : 0;
+          return {servers: hosts || objectGB ? Math.max(hosts, forDisks, forDrives) + rules.spares : 0, objectGB};
+        })
+      }));
+      return computeTco(offer, hasDrives, regions, problem);
+    });
+    return least(outcomes, compareOutcomes) as Outcome;
+  };
+
+  // Packing is slow, so a shape is packed only if its lowest possible TCO could beat the best one so far.
+  const candidates = shapes.map((shape) => {
+    const bound = assess(shape, (vms, host) => {
+      const {needs, reason} = computeServerLowerBound(vms, host, rules);
+      return needs[reason];
+    });
+    return {shape, bound};
+  });
+
+  let best: Outcome | undefined;
+  for (const {shape, bound} of sort(candidates, (a, b) => compareOutcomes(a.bound, b.bound))) {
+    if (best && compareOutcomes(bound, best) >= 0) break;
+    const outcome = assess(shape, (vms, host) => countServers(vms, host, rules).hosts);
+    if (!best || compareOutcomes(outcome, best) < 0) best = outcome;
+  }
+  return best as Outcome;
+}
+
+/** Finds the cheapest offer next to the servers that the user has. A tie goes to the first. */
+export function findCheapestWithOwned(offers: readonly Offer[], problem: Problem): Outcome {
+  const {pricing, rules} = problem;
+  const {scenario} = pricing;
+  const all = listOwnedServers(scenario);
+  if (!all.length || !offers.every(hasCapacity))
+    return findCheapest(
+      offers.map((offer) => [offer]),
+      problem
+    );
+
+  const outcomes = offers.flatMap((offer) => {
+    const vms = listVms(offer, problem);
+    return listDriveOptions(vms).map((hasDrives) => {
+      const regions = scenario.regions.map(({name}, index): RegionNeeds => {
+        const others = listOtherServers(name, offer.model, pricing);
+        const needs = (vms[index] ?? []).map((load) => {
+          const placed = hasDrives ? load : load.map((vm) => ({...vm, diskGB: vm.diskGB + vm.drivesGB, drivesGB: 0}));
+          return {
+            servers: load.length && countBeside(others, placed, offer.setting.host, rules),
+            objectGB: sumVmResource(load, "drivesGB")
+          };
+        });
+        const ownedDrives = sum(all, ({region, withDrives}) => (region === name ? withDrives : 0));
+        return {needs, others, owned: countOwnedServers(name, offer.model, scenario), ownedDrives};
+      });
+      return computeTco(offer, hasDrives, regions, problem);
+    });
+  });
+  return least(outcomes, compareOutcomes) as Outcome;
+}
+
+/** What a region needs of one offer under each load, and what it has. */
+interface RegionNeeds {
+  readonly needs: readonly {readonly servers: number; readonly objectGB: number}[];
+  readonly owned?: number;
+  readonly ownedDrives?: number;
+  readonly others?: readonly OwnedServers[];
+}
+
+/** Prices each period's purchases, their replacement within the horizon, and the cost of running the equipment. */
+function computeTco(offer: Offer, hasDrives: boolean, regions: readonly RegionNeeds[], problem: Problem): Outcome {
+  const {loads, rules, drives, lifetime, pricing} = problem;
+  const {scenario} = pricing;
+  const horizon = loads.at(-1)?.end ?? 0;
+  const cost = (counts: readonly number[], owned: number, {usd, monthlyUsd}: Costs) => {
+    let held = owned;
+    return sum(loads, ({start, end}, index) => {
+      const count = counts[index] ?? 0;
+      const added = Math.max(0, count - held);
+      held += added;
+      return (
+        added * usd * Math.max(1, Math.ceil((horizon - start) / lifetime)) +
+        count * (monthlyUsd - usd / lifetime) * (end - start)
+      );
+    });
+  };
+
+  let missing = 0;
+  const tco = sum(regions, ({needs, owned = 0, ownedDrives = 0, others = []}, index) => {
+    const chosenCount = findChosenServerCount(scenario.serverCount, scenario.regions[index]?.name ?? "");
+    if (chosenCount) missing += Math.max(0, (needs[0]?.servers ?? 0) - chosenCount);
+
+    const servers = needs.map((need) => need.servers && Math.max(need.servers, chosenCount ?? 0));
+    const withDrives = needs.map(({objectGB}, load) => {
+      if (!hasDrives || !objectGB) return 0;
+      const total = (servers[load] ?? 0) + sum(others, ({hosts}) => hosts);
+      return objectStorageServerCountFormula.apply(
+        total,
+        objectGB,
+        offer.setting.host.drivesGB,
+        drives.copies,
+        rules.spares
+      );
+    });
+    const otherUsd = sum(others, ({model, hosts}) =>
+      cost(
+        loads.map(() => hosts),
+        hosts,
+        evaluateAsNumbers(() => describeOffer(model, pricing))
+      )
+    );
+    return cost(servers, owned, offer) + cost(withDrives, ownedDrives, drives) + otherUsd;
+  });
+  return {model: offer.model, hasDrives, missing, tco};
+}
