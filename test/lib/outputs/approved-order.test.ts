@@ -101,6 +101,11 @@ describe("approved servers", () => {
     expect(["2027-02-10", "2027-04-01"].map((today) => countQuoted(again, today))).toEqual([count + added, added]);
   });
 
+  test("give way to a host list that is entered later", () => {
+    const listed = {...approved, ownHosts: {hosts: 2, cores: 48, memoryGiB: 512, diskTB: 8}};
+    expect(countQuoted(listed)).toBe(sumQuantity(getOrder(forecast(listed), 0), "server"));
+  });
+
   test("are not listed twice if the user has fewer", () => {
     const {design} = approved.approved as Approval;
     expect(

@@ -9,11 +9,12 @@ import {
   type OwnedHosts,
   type Prepayment
 } from "../../inputs/scenario/approval.js";
+import {getHostListKey} from "../../inputs/scenario/field-kinds.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {addMonths} from "../../model/base/forecast-dates.js";
 import {HYPERVISOR_LICENSE_NAME} from "../../model/cost/licenses.js";
-import type {RegionHosts} from "../../model/design/hosts.js";
+import {findServerModel, type RegionHosts} from "../../model/design/hosts.js";
 import {recordPools} from "../../model/fleet/recorded-design.js";
 import {isHardwarePurchase, listPurchases} from "../bom/purchases.js";
 import type {GrowthForecast} from "./forecast.js";
@@ -58,7 +59,8 @@ export function approvePlan(forecast: GrowthForecast): ScenarioInput {
         pools
       })),
       globalTier,
-      hosts: design.hosts.map((hosts) => recordHosts(hosts, forecast)),
+      hosts: design.hosts.flatMap((hosts) => [recordHosts(hosts, forecast), ...recordOtherServers(hosts)]),
+      ...(findServerModel(design.hosts) !== undefined && {hostList: getHostListKey(growth.scenario.ownHosts)}),
       prepaid: recordPrepayments(forecast)
     },
     ...(ownedBefore && {ownedBefore})
@@ -80,6 +82,11 @@ function recordHosts(hosts: RegionHosts, forecast: GrowthForecast): OwnedHosts {
     return size ? [[sum(same, ({quantity}) => quantity), size.vcpu, size.memoryGiB] as const] : [];
   });
   return {...common, vcpu, memoryGiB, diskGiB, vms};
+}
+
+function recordOtherServers(hosts: RegionHosts): OwnedHosts[] {
+  const {kind, region} = hosts;
+  return kind === "servers" ? (hosts.others ?? []).map(({model, hosts: count}) => ({kind, region, model, count})) : [];
 }
 
 function recordPrepayments({firstLots, growth, current}: GrowthForecast): Prepayment[] {

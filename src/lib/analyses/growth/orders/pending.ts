@@ -3,6 +3,7 @@
 
 import {max, sum} from "d3-array";
 import {memoize} from "../../../common/engine/memoize.js";
+import {isSameData} from "../../../common/engine/memoize-by-value.js";
 import {
   type Approval,
   type ApprovedItem,
@@ -10,6 +11,7 @@ import {
   getOwnedHardware,
   hasRunningPools
 } from "../../../inputs/scenario/approval.js";
+import {listOwnedServers} from "../../../model/cost/owned-servers.js";
 import {computeDeliveryDate} from "../../../model/fleet/projection.js";
 import type {Plan} from "../../../model/plan/plan.js";
 import {roundToNearestCent} from "../prepayments.js";
@@ -30,7 +32,8 @@ export const listPendingOrders = memoize((ledger: Ledger): PendingOrder[] => {
   const {approved} = scenario;
   if (!approved) return [];
 
-  const isCorrected = getOwnedHardware(scenario) !== approved.design;
+  const listsOtherServers = !isSameData(listOwnedServers(scenario), listOwnedServers({...scenario, ownHosts: {}}));
+  const isCorrected = listsOtherServers || getOwnedHardware(scenario) !== approved.design;
   return [...(approved.undelivered ?? []), approved].flatMap(({date, start, order, licenses, isFirst}) => {
     const restored = order.map((item) => restoreItem(item, approved, ledger.current));
     const arrival = restored.some(hasLeadTime) ? computeDeliveryDate({...scenario, priceBook: "onprem"}, date) : date;
