@@ -152,7 +152,7 @@ describe.each([
 
 test.each<[ScenarioInput, RegExp]>([
   [{serverCount: ["2"]}, /servers including spares, not 2/],
-  [{server: ["16x48"]}, /node needs .* a server has/]
+  [{server: ["16x32"]}, /node needs .* a server has/]
 ])("the order files start with a warning for %j", (choice, message) => {
   const {order, quote} = listFiles({...fleet, hosts: "new", ...choice});
   expect(order[0]?.Specification).toMatch(message);
@@ -180,7 +180,14 @@ test("the review of a fleet that outgrew its forecast does not contradict itself
     by: "2029-04-01",
     startsOnDelivery: true
   } as const;
-  const approved = approve({clusters: 2_500, machines: 2_500, provider: "metal3", regions, ...growth});
+  const approved = approve({
+    clusters: 2_500,
+    machines: 2_500,
+    provider: "metal3",
+    server: ["24x192:1.92TB"],
+    regions,
+    ...growth
+  });
   const {warnings, capacities, capacity} = buildOrdersForecast(
     forecast({...approved, clusters: 3_335, machines: 3_335}, "2027-07-29")
   );

@@ -16,7 +16,15 @@ import {computeDeliveryDate} from "../../../model/fleet/projection.js";
 import type {Plan} from "../../../model/plan/plan.js";
 import {roundToNearestCent} from "../prepayments.js";
 import {locateInCloud} from "./cloud-resources.js";
-import {isUsedUp, type OrderItem, type OrderItemKind, type Product, roundQuantity, type UndatedItem} from "./item.js";
+import {
+  isUsedUp,
+  isVmOnServer,
+  type OrderItem,
+  type OrderItemKind,
+  type Product,
+  roundQuantity,
+  type UndatedItem
+} from "./item.js";
 import {addDates, hasLeadTime} from "./ledger.js";
 import type {Ledger} from "./schedule.js";
 
@@ -41,7 +49,7 @@ export const listPendingOrders = memoize((ledger: Ledger): PendingOrder[] => {
     const items = (isCorrected ? restored.flatMap((item) => applyCorrection(item, ledger)) : restored).map(
       (item): OrderItem => ({...addDates(item, 0, {...ledger.growth, start, today: date}), approval: {date, delivery}})
     );
-    if (today > delivery || !items.some(({quantity}) => quantity > 0)) return [];
+    if (today > delivery || !items.some((item) => item.quantity > 0 && !isVmOnServer(item))) return [];
     return {
       date,
       start,
