@@ -44,6 +44,13 @@ describe("custom prices", () => {
     expect((await runPlan("--prices onprem/server-usd:40000", "")).messages).toEqual([]);
   });
 
+  test("warns about an implausible quote in --server", async () => {
+    const quote = "--hosts new --server 32x512:7.68TB@";
+    expect((await runPlan(`${quote}16.000`, "")).messages).toEqual([expect.stringContaining("Server quote: 16 USD")]);
+    expect((await runPlan(`${quote}16.000 --confirm-prices server`, "")).messages).toEqual([]);
+    expect((await runPlan(`${quote}16000`, "")).messages).toEqual([]);
+  });
+
   test("reports which sheet of a --book workbook was read and which columns were ignored", async () => {
     const {messages} = await runPlan("--book b.xlsx", "id,Who,likely\nonprem/server-usd,Ada,40000\n", [
       'the sheet "Quotes" was read'

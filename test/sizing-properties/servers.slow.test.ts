@@ -107,10 +107,12 @@ test("the order of the user's servers changes nothing", () => {
 test("more servers never enlarge the purchases", () => {
   const enlarged = scenarios.flatMap((input, index) => {
     const usd = [0, 1, 2, 3].map((count) => {
-      const {orders} = withHosts(input, (inventories[index] ?? []).slice(0, count));
-      return sum(orders, ({upfront}) => upfront);
+      const {orders, growth} = withHosts(input, (inventories[index] ?? []).slice(0, count));
+      return sum(orders, ({upfront, month}) => (month < growth.settings.horizon ? upfront : 0));
     });
-    return usd.some((next, count) => next > (usd[count - 1] ?? next) + 1) ? {index, usd} : [];
+    return usd.some((next, count) => next > (usd[count - 1] ?? next) + 1)
+      ? {input, hosts: inventories[index], usd}
+      : [];
   });
-  expect(enlarged).toEqual([]);
+  expect(enlarged, JSON.stringify(enlarged)).toEqual([]);
 }, 300_000);

@@ -7,7 +7,7 @@ import {formatLimitUsage} from "../model/base/limits.js";
 import {isBlockingPool, judge} from "../model/evaluation/violations.js";
 import {findPeak, findPeriodEnd, resolveGrowth} from "../model/fleet/calendar.js";
 import {hasOwnedPools} from "../model/plan/existing-design.js";
-import {hasClustersForGrowth, type Plan, plan} from "../model/plan/plan.js";
+import {findHubCounts, getPlanOrigin, hasClustersForGrowth, type Plan, plan} from "../model/plan/plan.js";
 import {describeInfeasibility} from "./headline.js";
 
 /**
@@ -34,6 +34,8 @@ export function describeInfeasibilityOrExceededLimit(planned: Plan, catalog: Cat
 /** Explains in one sentence whether a limit or a setting determines the number of management clusters. */
 export function describeClusterCountReason(planned: Plan, catalog: Catalog): string {
   const {scenario, management, limits, scaleOutLimitId} = planned;
+  if (findHubCounts(scenario, getPlanOrigin(planned).catalog))
+    return "Fewer management clusters would need larger nodes and costlier servers.";
   if (hasClustersForGrowth(planned)) {
     const growth = resolveGrowth(scenario, catalog);
     const months = findPeriodEnd(0, growth);

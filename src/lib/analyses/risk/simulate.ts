@@ -100,7 +100,10 @@ export function simulatePlans(
 
 /** The server is bought before the load is known, so every simulation has the model that the plan chose. */
 export function keepPlannedServer(input: ScenarioInput, catalog: Catalog): DesignConstraints {
-  return usesNewOnPremServers(input) ? {serverModel: getServerModel(plan(input, catalog))} : {};
+  if (!usesNewOnPremServers(input)) return {};
+
+  const planned = plan(input, catalog);
+  return {...planned.constraints, serverModel: getServerModel(planned)};
 }
 
 /** The costs of a set of simulations in USD, with one value per simulation. They are NaN without a price book. */

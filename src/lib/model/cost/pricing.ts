@@ -47,6 +47,7 @@ import {
 } from "../../inputs/scenario/region-providers.js";
 import {type BomLineMachines, getNodeOrInstanceCount, type TraceableBomLine} from "../base/bill.js";
 import type {DesignConstraints} from "../design/design.js";
+import type {RegionHosts} from "../design/hosts.js";
 import type {TraceableUnpricedPlan} from "../fleet/size-fleet.js";
 
 export const rateSettingKeys = [
@@ -81,6 +82,8 @@ export interface PricingContext extends RateContext, Pick<DesignConstraints, "se
   readonly parts?: readonly PricingContext[];
   /** Whether the fleet can have outgrown the servers that the user chose, so that more or larger ones are priced. */
   readonly outgrowsChosenServers?: boolean;
+  /** The servers of the previous purchase period, which cost nothing more to keep. */
+  readonly held?: readonly RegionHosts[] | undefined;
   /** Lists the periods that a server is chosen for. Without it, the server is chosen for today's VMs. */
   readonly forecast?: (() => readonly PeriodBill[]) | undefined;
 }
@@ -116,6 +119,7 @@ export function createPricingContext(
     serverModel,
     packing,
     outgrowsChosenServers: enlargesChosenPools || deployed !== undefined || serverModel !== undefined,
+    held: deployed?.hosts,
     forecast
   };
   return isHybridFleet(scenario) ? splitPricingByBook(pricing) : pricing;

@@ -49,7 +49,8 @@ export interface SelectedServerModel {
  */
 export function chooseServerModel(machines: readonly TraceableBomLine[], pricing: PricingContext): SelectedServerModel {
   const {serverModel, packing} = pricing;
-  if (packing) return {size: serverModel ?? "", hasDrives: packing.hasDrives};
+  if (packing && (packing.hasDrives || !machines.some(isObjectStorageBomLine)))
+    return {size: serverModel ?? "", hasDrives: packing.hasDrives};
 
   const today = groupByRegion(machines, pricing);
   const choose = (lines: LinesByRegion) => evaluateAsNumbers(() => chooseForForecast(lines, pricing));
@@ -84,6 +85,18 @@ const listFitting = (models: readonly string[], loads: readonly Pick<Load, "line
   listOffers(pricing, models).filter(([offer]) =>
     loads.every(({lines}) => lines.flat().every((line) => holdsVm(offer, line)))
   );
+
+/** Returns the TCO in USD of a server model over the periods of `pricing`. Call it with the number evaluator. */
+export function computeServerTco(model: string, pricing: PricingContext): number {
+  const terms = toNumbersFromOneSample(getTerms(pricing));
+  const problem = {
+    ...terms,
+    loads: listLoads([], terms.lifetime, pricing),
+    rules: getServerPlacementRules(pricing),
+    pricing
+  };
+  return findCheapestWithOwned(listOffers(pricing, [model]).flat(), problem).tco;
+}
 
 function chooseForForecast(today: LinesByRegion, pricing: PricingContext): string {
   const chosen = listChosenServerModels(pricing);

@@ -1,8 +1,9 @@
 // Prices server models over the purchase periods of a forecast, and finds the cheapest.
 
-import {cross, least, sort, sum} from "d3-array";
+import {cross, least, max, sort, sum} from "d3-array";
 import {formula} from "../../common/engine/formula.js";
 import {evaluateAsNumbers, type ModelValuesAsNumbers} from "../../common/engine/value.js";
+import type {OwnedHosts} from "../../inputs/scenario/approval.js";
 import {findChosenServerCount} from "../../inputs/scenario/server-spec.js";
 import type {OwnedServers} from "../design/hosts.js";
 import {
@@ -19,7 +20,7 @@ import {
   type HostCapacityAndOvercommit,
   limitToHostSize
 } from "./host-packing.js";
-import {countOwnedServers, listOtherServers, listOwnedServers} from "./owned-servers.js";
+import {listOtherServers, listOwnedServers} from "./owned-servers.js";
 import type {BomLineHardwareNeeds, PeriodBill, PricingContext, RateContext} from "./pricing.js";
 import {getServerModelCostParameter} from "./server-models.js";
 import {computeHostCapacityAndWatts, computeServerMonthlyCost} from "./servers.js";
@@ -81,6 +82,8 @@ interface Outcome {
   readonly hasDrives: boolean;
   /** The number of servers that today's VMs need beyond the user's count. */
   readonly missing: number;
+  /** The part of `tco` that is spent on equipment. */
+  readonly purchases: number;
   readonly tco: number;
 }
 
@@ -150,20 +153,19 @@ export function findCheapest(shapes: readonly Shape[], problem: Problem): Outcom
   return best as Outcome;
 }
 
-/** Finds the cheapest offer next to the servers that the user has. A tie goes to the first. */
+/** Finds the offer with the smallest purchases next to the servers that the user has, so that more never cost more. */
 export function findCheapestWithOwned(offers: readonly Offer[], problem: Problem): Outcome {
   const {pricing, rules} = problem;
   const {scenario} = pricing;
-  const all = listOwnedServers(scenario);
-  if (!all.length || !offers.every(hasCapacity))
+  if (!listOwnedServers(scenario).length || !offers.every(hasCapacity))
     return findCheapest(
       offers.map((offer) => [offer]),
       problem
     );
 
-  const outcomes = offers.flatMap((offer) => {
+  const outcomes = offers.map((offer) => {
     const vms = listVms(offer, problem);
-    return listDriveOptions(vms).map((hasDrives) => {
+    const options = listDriveOptions(vms).map((hasDrives) => {
       const regions = scenario.regions.map(({name}, index): RegionNeeds => {
         const others = listOtherServers(name, offer.model, pricing);
         const needs = (vms[index] ?? []).map((load) => {
@@ -173,44 +175,51 @@ export function findCheapestWithOwned(offers: readonly Offer[], problem: Problem
             objectGB: sumVmResource(load, "drivesGB")
           };
         });
-        const ownedDrives = sum(all, ({region, withDrives}) => (region === name ? withDrives : 0));
-        return {needs, others, owned: countOwnedServers(name, offer.model, scenario), ownedDrives};
+        return {needs, others};
       });
-      return computeTco(offer, hasDrives, regions, problem);
+      return computeTco(offer, hasDrives, regions, problem, listOwnedServers(scenario));
     });
+    return least(options, compareOutcomes) as Outcome;
   });
-  return least(outcomes, compareOutcomes) as Outcome;
+  return least(outcomes, (a, b) => a.missing - b.missing || a.purchases - b.purchases || a.tco - b.tco) as Outcome;
 }
 
-/** What a region needs of one offer under each load, and what it has. */
+/** What a region needs of one offer under each load, and its servers of other models. */
 interface RegionNeeds {
   readonly needs: readonly {readonly servers: number; readonly objectGB: number}[];
-  readonly owned?: number;
-  readonly ownedDrives?: number;
   readonly others?: readonly OwnedServers[];
 }
 
 /** Prices each period's purchases, their replacement within the horizon, and the cost of running the equipment. */
-function computeTco(offer: Offer, hasDrives: boolean, regions: readonly RegionNeeds[], problem: Problem): Outcome {
+function computeTco(
+  offer: Offer,
+  hasDrives: boolean,
+  regions: readonly RegionNeeds[],
+  problem: Problem,
+  owned: readonly OwnedHosts[] = []
+): Outcome {
   const {loads, rules, drives, lifetime, pricing} = problem;
   const {scenario} = pricing;
   const horizon = loads.at(-1)?.end ?? 0;
-  const cost = (counts: readonly number[], owned: number, {usd, monthlyUsd}: Costs) => {
-    let held = owned;
+
+  let purchases = 0;
+  const cost = (counts: readonly number[], initial: number, {usd, monthlyUsd}: Costs) => {
+    let held = initial;
     return sum(loads, ({start, end}, index) => {
       const count = counts[index] ?? 0;
       const added = Math.max(0, count - held);
+      const paid = added * usd * Math.max(1, Math.ceil((horizon - start) / lifetime));
       held += added;
-      return (
-        added * usd * Math.max(1, Math.ceil((horizon - start) / lifetime)) +
-        count * (monthlyUsd - usd / lifetime) * (end - start)
-      );
+      purchases += paid;
+      return paid + count * (monthlyUsd - usd / lifetime) * (end - start);
     });
   };
 
   let missing = 0;
-  const tco = sum(regions, ({needs, owned = 0, ownedDrives = 0, others = []}, index) => {
-    const chosenCount = findChosenServerCount(scenario.serverCount, scenario.regions[index]?.name ?? "");
+  const tco = sum(regions, ({needs, others = []}, index) => {
+    const region = scenario.regions[index]?.name ?? "";
+    const held = countHeld(region, offer.model, pricing, owned);
+    const chosenCount = findChosenServerCount(scenario.serverCount, region);
     if (chosenCount) missing += Math.max(0, (needs[0]?.servers ?? 0) - chosenCount);
 
     const servers = needs.map((need) => need.servers && Math.max(need.servers, chosenCount ?? 0));
@@ -232,7 +241,18 @@ function computeTco(offer: Offer, hasDrives: boolean, regions: readonly RegionNe
         evaluateAsNumbers(() => describeOffer(model, pricing))
       )
     );
-    return cost(servers, owned, offer) + cost(withDrives, ownedDrives, drives) + otherUsd;
+    return cost(servers, held.servers, offer) + cost(withDrives, held.drives, drives) + otherUsd;
   });
-  return {model: offer.model, hasDrives, missing, tco};
+  return {model: offer.model, hasDrives, missing, purchases, tco};
+}
+
+/** Counts a region's servers of one model and its drives that the user has, or that an earlier period bought. */
+function countHeld(region: string, model: string, {held = []}: PricingContext, owned: readonly OwnedHosts[]) {
+  const all = [...owned, ...held.filter((hosts) => hosts.kind === "servers")].filter(
+    (hosts) => hosts.region === region
+  );
+  return {
+    servers: max(all, (hosts) => ((hosts.model ?? "") === model ? hosts.count : 0)) ?? 0,
+    drives: max(all, ({withDrives}) => withDrives) ?? 0
+  };
 }

@@ -82,14 +82,19 @@ export function resolveDesign(scenario: Scenario, catalog: Catalog, given: Desig
  * first purchase period. Otherwise it is the scenario itself.
  */
 export function findCountedFleet(scenario: Scenario, catalog: Catalog): Scenario {
-  const {basis, layout, managementClusters, minManagementClusters} = scenario;
-  const isChosen =
-    layout === "single" || layout === "sharded" || managementClusters !== "auto" || minManagementClusters !== "none";
-  if (basis !== "demand" || isChosen || hasBuiltClusters(scenario)) return scenario;
+  if (!hasAutomaticCount(scenario)) return scenario;
 
   const growth = resolveGrowth(scenario, catalog);
   const peak = findPeak(0, findPeriodEnd(0, growth), growth);
   return isFleetSmallerOrEqual(peak, scenario) ? scenario : withFleetSize(scenario, peak);
+}
+
+/** Returns whether Headroom is free to choose the number of management clusters. */
+export function hasAutomaticCount(scenario: Scenario): boolean {
+  const {basis, layout, managementClusters, minManagementClusters} = scenario;
+  const isChosen =
+    layout === "single" || layout === "sharded" || managementClusters !== "auto" || minManagementClusters !== "none";
+  return basis === "demand" && !isChosen && !hasBuiltClusters(scenario);
 }
 
 /** Returns whether management clusters are already running or approved. */

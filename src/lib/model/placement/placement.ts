@@ -303,7 +303,7 @@ function applyGrowthPolicy(minimum: ModelValue, layout: ManagementClusterLayoutI
     );
   if (minManagementClusters !== "none") {
     const [field, label] = context.coversGrowth
-      ? (["purchaseMonths", "Management clusters required by the end of the first purchase period"] as const)
+      ? (["purchaseMonths", "Management clusters planned for the first purchase period"] as const)
       : (["minManagementClusters", "Minimum management clusters"] as const);
     raiseTo(cite(field, label, "clusters", minManagementClusters));
   }

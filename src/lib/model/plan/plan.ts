@@ -2,6 +2,8 @@
 
 import {sum} from "d3-array";
 import {buildLowPlanHigh, type LowPlanHigh} from "../../common/engine/estimates.js";
+import {memoize} from "../../common/engine/memoize.js";
+import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
 import {
   defineLazyProperties,
   type Evaluator,
@@ -22,7 +24,7 @@ import {interpolatePublishedControlPlaneSizes, mapNodeGroupSizeFields, type Node
 import {findLargestManagementCluster} from "../cluster/size-cluster.js";
 import {findRequiredHosts, listHostedLoads} from "../cost/design-hosts.js";
 import {price} from "../cost/price.js";
-import {createPricingContext, type PeriodBill} from "../cost/pricing.js";
+import {createPricingContext, type PeriodBill, type PricingContext} from "../cost/pricing.js";
 import {provisionDesign} from "../cost/provision.js";
 import type {ManagementClusterDemand} from "../demand/demand.js";
 import type {DesignConstraints, ManagementClusterDesign, SubfleetPlacement, TraceableDesign} from "../design/design.js";
@@ -33,6 +35,7 @@ import {checkProviderQuotas, sumManagementResourcesByRegion} from "../fleet/quot
 import {hasBuiltClusters, resolveDesign} from "../fleet/resolve-design.js";
 import {summarizeDesign, type UnpricedPlanWithSizingDetails} from "../fleet/size-fleet.js";
 import {toPlacement} from "../fleet/subfleets.js";
+import {chooseHubCounts, leavesCountToPrices} from "./hub-count.js";
 import {planPeriods} from "./periods.js";
 import type {Plan, TraceablePlan} from "./values.js";
 
@@ -54,10 +57,12 @@ export function plan(scenario: ScenarioInput, catalog: Catalog, constraints: Des
 export function buildTraceablePlan(
   input: ScenarioInput,
   tables: Catalog,
-  constraints: DesignConstraints = {}
+  given: DesignConstraints = {}
 ): TraceablePlan {
   const catalog = applyOverrides(tables, input);
   const scenario = completeScenario(input, catalog);
+  const minCounts = given.deployed || given.placement || given.minCounts ? undefined : findHubCounts(scenario, catalog);
+  const constraints = minCounts ? {...given, minCounts} : given;
 
   const resolved = resolveDesign(scenario, catalog, constraints);
   const forecast = constraints.deployed ? undefined : lazy(() => listPeriodBills(scenario, catalog, constraints));
@@ -101,9 +106,29 @@ export function buildTraceablePlan(
     quotas: () => quotaReport().quotas,
     uncheckedQuotas: () => quotaReport().unchecked
   });
-  origins.set(evaluation, {planned, sizing, placement: resolved.placement, catalog, evaluator: getActiveEvaluator()});
+  origins.set(evaluation, {
+    planned,
+    sizing,
+    pricing,
+    placement: resolved.placement,
+    catalog,
+    evaluator: getActiveEvaluator()
+  });
   return planned;
 }
+
+/** Returns the number of management clusters of each subfleet, if server prices make it more than the fewest. */
+export function findHubCounts(scenario: Scenario, catalog: Catalog): DesignConstraints["minCounts"] {
+  return leavesCountToPrices(scenario) ? getHubChooser(catalog)(scenario) : undefined;
+}
+
+const getHubChooser = memoize((catalog: Catalog) =>
+  memoizeByValue((scenario: Scenario) =>
+    evaluateAsNumbers(() =>
+      chooseHubCounts(scenario, catalog, (minCounts) => getPlanOrigin(plan(scenario, catalog, {minCounts})))
+    )
+  )
+);
 
 /** Lists what each purchase period runs on premises, so that one server can be chosen for all of them. */
 function listPeriodBills(scenario: Scenario, catalog: Catalog, constraints: DesignConstraints): PeriodBill[] {
@@ -127,6 +152,7 @@ export interface PlanOrigin {
   readonly planned: TraceablePlan;
   readonly sizing: UnpricedPlanWithSizingDetails;
   readonly catalog: Catalog;
+  readonly pricing: PricingContext | undefined;
   readonly placement: DesignConstraints["placement"];
   readonly evaluator: Evaluator;
 }

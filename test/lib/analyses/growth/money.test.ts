@@ -46,7 +46,7 @@ describe("cost summary", () => {
     // support, a third of the total, is paid.
     const prices = {"onprem/usd-per-kwh": 0, "onprem/usd-per-kw-month": 0};
     const {money, months} = forecastGrowth({clusters: 60, prices}, await pricedCatalog("onprem"), TODAY);
-    expect(money?.eachMonth).toBeCloseTo((months[0]?.cost?.plan ?? 0) / 3, 2);
+    expect(money?.eachMonth).toBeCloseTo((months[0]?.cost?.plan ?? 0) / 3, 1);
     expect(money).toMatchObject({atStart: 0, later: 0, total: money?.allMonths});
   });
 

@@ -35,9 +35,9 @@ describe("P90 budget", () => {
   test("adds a margin only to server purchases if only the server price is uncertain", async () => {
     // This server's price includes support, so no monthly payment depends on it.
     const input = {clusters: 300, provider: "metal3", hosts: "new", serverSize: "64-cores"} as const;
-    const marks = {"price/onprem/one-socket/server-usd": spread(14_000, 14_700, 15_435)};
+    const marks = {"price/onprem/one-socket/server-usd": spread(18_000, 18_600, 19_530)};
     const {atStart, later, allMonths, budget} = await budgetWith(input, marks);
-    expect(atStart % 14_700).toBe(0);
+    expect(atStart % 18_600).toBe(0);
     expect(budget / (1.05 * (atStart + later) + allMonths)).toBeCloseTo(1, 2);
   });
 

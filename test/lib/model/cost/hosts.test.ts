@@ -292,7 +292,7 @@ describe("server cost", () => {
 
   test("matches the reference server's power draw, energy cost and rack space cost", () => {
     const {hosts, lines} = priceHosts(planWithBill(...smallBill), hostBook({"reserve-hosts": 0}));
-    const perHost = (value: number) => value / 4; // Each of the four workers has its own server.
+    const perHost = (value: number) => value / 3; // Each of the three etcd members has its own server.
     expect(Math.round(perHost(hosts[0]?.watts ?? 0))).toBe(881);
     expect(Math.round(perHost(findLine(lines, "region1/power").quantity.plan))).toBe(990);
     expect(Math.round(perHost(findLine(lines, "region1/power").month.plan))).toBe(145);

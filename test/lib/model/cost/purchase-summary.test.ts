@@ -58,6 +58,6 @@ describe("purchase summary", () => {
     } = planPurchases({clusters: 300, hosts: "new", components: {"nkp-autoscaler": 0}});
     const allocatedHosts = lines.reduce((sum, {hosts}) => sum + (hosts?.plan ?? 0), 0);
     expect(allocatedHosts).toBeCloseTo(cost?.hosts[0]?.hosts.plan ?? 0, 9);
-    expect(orders).toMatchObject([{id: "host", count: cost?.hosts[0]?.hosts, cores: 16, memoryGiB: 128}]);
+    expect(orders).toMatchObject([{id: "host", count: cost?.hosts[0]?.hosts, cores: 24, memoryGiB: 128}]);
   });
 });

@@ -56,7 +56,7 @@ describe("the automatic server", () => {
 describe("the cost of servers", () => {
   test("matches an independent calculation from the parts", () => {
     const input = {clusters: 50, clustersPercent: 0, server: ["32x512:7.68TB"]};
-    const usd = 4_000 + 32 * 85 + 512 * 16 + 7.68 * 150;
+    const usd = 4_000 + 32 * 85 + 512 * 25 + 7.68 * 365;
     const watts = 32 * 2 * (0.74 + 0.5 * (3.5 - 0.74)) + 512 * 0.392 + 7.68 * 1.2;
     const monthly = 4 * (watts / 1_000) * (730 * 1.54 * 0.146 + 184.06);
 
@@ -68,9 +68,9 @@ describe("the cost of servers", () => {
   });
 
   test.each([
-    ["64x256:7.68TB", 14_700],
-    ["128x512:15.36TB", 33_300]
-  ])("from parts is within 1% of the quote for %s", (server, quoted) => {
+    ["64x256:7.68TB", 14_700 + 256 * (25 - 16) + 7.68 * (365 - 150)],
+    ["128x512:15.36TB", 33_300 + 512 * (25 - 16) + 15.36 * (365 - 150)]
+  ])("from parts is within 1% of the quote for %s, repriced for RAM and SSD", (server, quoted) => {
     expect(Number(planServers({server: [server]}).cost?.upfront.plan) / 4 / quoted).toBeCloseTo(1, 2);
   });
 
@@ -85,7 +85,7 @@ describe("the cost of servers", () => {
 describe("chosen servers", () => {
   test("have the released size that the user selected", () => {
     const planned = planServers({serverSize: "32-cores"});
-    expect(planned.cost?.upfront.plan).toBe(4 * 10_400);
+    expect(planned.cost?.upfront.plan).toBe(4 * 12_900);
     expect(findNotice(planned)).toBeUndefined();
   });
 
@@ -131,7 +131,7 @@ describe("chosen servers", () => {
 describe("bare-metal nodes", () => {
   test("need three servers and a spare for a management cluster without worker nodes", () => {
     const planned = planServers({bareMetal: true, managementTopology: "compact", clusters: 15});
-    expect(planned.cost?.upfront.plan).toBe(4 * (4_000 + 16 * 85 + 64 * 16 + 1.92 * 150));
+    expect(planned.cost?.upfront.plan).toBe(4 * (4_000 + 16 * 85 + 64 * 25 + 1.92 * 365));
     expect(buildBom(planned).lines).toMatchObject([{item: "Bare-metal node", quantity: 3}]);
     expect(planned.cost?.notIncluded.map(({id}) => id)).not.toContain("hypervisor");
   });
@@ -159,4 +159,18 @@ test("provisioned cloud disk sizes satisfy low <= planned <= high", async () => 
   const sizes = provisioned?.lines.flatMap(({disk}) => disk?.sizeGiB ?? []) ?? [];
   expect(sizes.length).toBeGreaterThan(0);
   expect(sizes.filter(({low, plan, high}) => low > plan || plan > high)).toEqual([]);
+});
+
+test.each(["8x128", "16x32", "512x32", "32x256:0.5TB"])(
+  "a Nutanix server of %s holds no VM, so the plan is infeasible",
+  (server) => {
+    const {evaluation, cost} = planServers({provider: "nutanix", hosts: "new", server: [server]});
+    expect(evaluation.verdict).toBe("infeasible");
+    expect(cost?.upfront.plan).toBeGreaterThan(0);
+  }
+);
+
+test("a Nutanix server loses 0.6 TB before replication", () => {
+  const {design} = planServers({provider: "nutanix", hosts: "new", server: ["32x256:1.92TB"]});
+  expect(design.hosts).toMatchObject([{size: {diskGB: expect.closeTo((1_320 / 2) * 0.7)}}]);
 });

@@ -1,5 +1,6 @@
 import {describe, expect, test} from "vitest";
 import type {IdenticalVmGroup} from "../../../../src/lib/model/nodes/bin-packing.js";
+import {countBeside} from "../../../../src/lib/model/nodes/mixed-servers.js";
 import {countServers} from "../../../../src/lib/model/nodes/server-packing.js";
 
 const host = {cores: 24, memoryGiB: 152, diskGB: 1e6, drivesGB: 0, iops: 1e6};
@@ -29,6 +30,10 @@ describe("anti-affinity", () => {
     expect(count([pool("receive", nodes, 4)])).toBe(servers);
   });
 
+  test("lets workers without copies of data share a server", () => {
+    expect(count([{...pool("workers", 20, 4), isSpread: false}])).toBe(2);
+  });
+
   test("keeps etcd members apart even with one server down", () => {
     expect(count([pool("etcd", 5, 4, true)])).toBe(6);
   });
@@ -49,5 +54,24 @@ describe("zones", () => {
 
   test("still leave a spare when each zone needs only one server", () => {
     expect(count([pool("etcd", 3, 16, true)], 3)).toBe(4);
+  });
+});
+
+describe("servers of other models", () => {
+  const large = {...host, cores: 48, memoryGiB: 304};
+  const workers = {...pool("workers", 8, 76), isSpread: false};
+
+  test.each([
+    [1, 4], // The large server is the one that fails, so four small ones carry two workers each.
+    [2, 2],
+    [3, 0]
+  ])("%i of twice the size leave %i to buy", (hosts, bought) => {
+    expect(countBeside([{...large, hosts}], [workers], host, rules)).toBe(bought);
+  });
+
+  test("hold one bare-metal node each, if they are large enough", () => {
+    const nodes = {...workers, count: 4, cores: 24, memoryGiB: 152, bareMetal: {cores: 8, memoryGiB: 64}};
+    const beside = (memoryGiB: number) => countBeside([{...host, memoryGiB, hosts: 3}], [nodes], host, rules);
+    expect([32, 64, 1_024].map(beside)).toEqual([5, 2, 2]);
   });
 });

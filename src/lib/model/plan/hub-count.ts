@@ -1,0 +1,72 @@
+// Decides whether several management clusters cost less than the fewest that the limits allow, because their smaller
+// nodes fit on cheaper servers. See docs/contributing/fleet-sizing.md.
+
+import {max, sum} from "d3-array";
+import {isSameData} from "../../common/engine/memoize-by-value.js";
+import {evaluateAsNumbers, toNumbersFromOneSample} from "../../common/engine/value.js";
+import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {type Scenario, scenarioFields} from "../../inputs/scenario/fields.js";
+import {usesNewOnPremServers} from "../../inputs/scenario/scenario.js";
+import {getRegionPricing, type PricingContext, serverCostCategories} from "../cost/pricing.js";
+import {computeServerTco} from "../cost/server-choice.js";
+import type {DesignConstraints} from "../design/design.js";
+import {hasAutomaticCount, resolveDesign} from "../fleet/resolve-design.js";
+import type {TraceablePlan} from "./values.js";
+
+/** The multiples of the fewest count that are priced. A multiple keeps the regions in the same proportions. */
+const COUNT_FACTORS = [2, 3];
+
+type Counts = NonNullable<DesignConstraints["minCounts"]>;
+
+interface Priced {
+  readonly planned: Pick<TraceablePlan, "cost">;
+  readonly pricing: PricingContext | undefined;
+}
+
+/** Returns whether a scenario buys servers, and makes no choice that determines the count or the size of the nodes. */
+export function leavesCountToPrices(scenario: Scenario): boolean {
+  return usesNewOnPremServers(scenario) && hasAutomaticCount(scenario) && !scenario.pools.length;
+}
+
+/**
+ * Returns the number of management clusters that each subfleet starts with. It is `undefined` unless the fewest need
+ * large nodes, and a multiple of them clearly saves money. Call it with the number evaluator.
+ */
+export function chooseHubCounts(
+  scenario: Scenario,
+  catalog: Catalog,
+  price: (minCounts: Counts) => Priced
+): Counts | undefined {
+  const rule = (id: string) => getModelParameterRow(catalog, id).value;
+  const {subfleets} = evaluateAsNumbers(() => resolveDesign(scenario, catalog).design);
+  const multiply = (factor: number): Counts =>
+    Object.fromEntries(
+      subfleets.map(({name, clusters}) => {
+        const hasLargeNodes = clusters.some(({pools}) => pools.some(({vcpu}) => vcpu.plan > rule("hub-split-vcpu")));
+        return [name, clusters.length * (hasLargeNodes ? factor : 1)];
+      })
+    );
+
+  // Pricing is slow, and nodes of an ordinary size fit on any server.
+  const fewest = multiply(1);
+  const maxCount = Math.min(scenarioFields.managementClusters.max, scenario.clusters);
+  const larger = COUNT_FACTORS.map(multiply).filter(
+    (counts) => !isSameData(counts, fewest) && sum(Object.values(counts)) <= maxCount
+  );
+  if (!larger.length) return undefined;
+
+  const limit = computeTco(price(fewest)) * (1 - rule("hub-split-saving") / 100);
+  return larger.find((counts) => computeTco(price(counts)) < limit);
+}
+
+/** Returns the TCO of a plan's servers and its other monthly costs, or NaN if a price is missing. */
+function computeTco({planned, pricing}: Priced): number {
+  const cost = planned.cost && toNumbersFromOneSample(planned.cost);
+  const [servers] = cost?.hosts ?? [];
+  if (!pricing || !cost || !servers || cost.unpriced.length) return Number.NaN;
+
+  const horizon = max(pricing.forecast?.() ?? [], ({end}) => end) ?? 0;
+  const otherMonthly = sum(cost.lines, ({kind, month}) => (serverCostCategories.includes(kind) ? 0 : month.plan));
+  return computeServerTco(servers.server, getRegionPricing(servers.region, pricing)) + otherMonthly * horizon;
+}

@@ -1,0 +1,82 @@
+import {sum} from "d3-array";
+import {csvParse} from "d3-dsv";
+import {describe, expect, test} from "vitest";
+import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
+import {approvePlan} from "../../../../src/lib/analyses/growth/approve.js";
+import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
+import {joinHostTypes} from "../../../../src/lib/inputs/scenario/field-kinds.js";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {applyLegacyDefaults} from "../../../../src/lib/inputs/scenario/legacy-defaults.js";
+import {formatBomAsCsv} from "../../../../src/lib/outputs/bom.js";
+import {onprem} from "../../../support/priced.js";
+
+const fleet: ScenarioInput = {clusters: 200, provider: "vsphere", hosts: "new"};
+const small = {cores: 32, memoryGiB: 512, diskTB: 8};
+const large = {cores: 48, memoryGiB: 768, diskTB: 8};
+
+const list = (...types: [number, typeof small, string?][]) =>
+  joinHostTypes(types.map(([hosts, size, region = ""]) => ({region, spec: {hosts, ...size}})));
+const forecast = (input: ScenarioInput) => forecastGrowth({...fleet, ...input}, onprem, "2026-12-29");
+const listServerOrders = (input: ScenarioInput) => forecast(input).orders.filter(({kind}) => kind === "server");
+const countOrdered = (input: ScenarioInput) => sum(listServerOrders(input), ({quantity}) => quantity);
+
+// Three control plane nodes and a spare need four servers.
+describe("servers of several models", () => {
+  test.each([
+    [1, 6, 0],
+    [2, 2, 0],
+    [1, 2, 1],
+    [1, 1, 2]
+  ])("%i and %i of them leave %i to order", (first, second, ordered) => {
+    expect(countOrdered({ownHosts: list([first, small], [second, large])})).toBe(ordered);
+  });
+
+  test("can differ by region", () => {
+    const regions = ["us", "eu"].map((name) => ({name, share: 0.5}));
+    expect(countOrdered({regions, layout: "regional", ownHosts: list([4, small, "us"], [4, large, "eu"])})).toBe(0);
+  });
+
+  test("all need a license", () => {
+    const {cost} = forecast({
+      ownHosts: list([2, small], [2, large]),
+      prices: {"onprem/licence-usd-per-core": 12}
+    }).current;
+    expect(sum(cost?.lines ?? [], ({kind, month}) => (kind === "licence" ? month.plan : 0))).toBe(2 * 32 + 2 * 48);
+  });
+
+  test("are all recorded by an approval", () => {
+    const input = {ownHosts: list([1, small], [1, large])};
+    const approved = {...input, ...approvePlan(forecast(input))};
+    expect(countOrdered(approved)).toBe(0);
+    expect(forecast(approved).money?.tco).toBeCloseTo(Number(forecast(input).money?.tco), -1);
+  });
+});
+
+describe("approved servers", () => {
+  test("give way to a list that the user enters afterward", () => {
+    expect(countOrdered({...approvePlan(forecast({})), ownHosts: list([1, large])})).toBe(3);
+  });
+
+  test("stay in service next to one larger model when the fleet outgrows them", () => {
+    const input = {...approvePlan(forecast({server: ["16x64:1.92TB"], clusters: 50})), clusters: 900};
+    expect(new Set(listServerOrders(input).map(({specification}) => specification)).size).toBe(1);
+    expect(forecast(input).periods.at(-1)?.design.hosts).toMatchObject([{others: [{model: "16x64:1.92TB", hosts: 4}]}]);
+  });
+});
+
+test("a plan from 0.4.0 keeps its list of hosts, and still buys its own servers", () => {
+  const ownHosts = list([4, large]);
+  const input = applyLegacyDefaults({...fleet, ownHosts}, 10);
+  expect(input.ownHosts).toEqual(ownHosts);
+  expect(countOrdered(input)).toBe(4);
+  expect(countOrdered(applyLegacyDefaults({...fleet, ownHosts}, 12))).toBe(0);
+});
+
+test("the BOM rows that are required today add up to the plan's upfront cost", () => {
+  const {current} = forecast({serverSize: "16-cores"});
+  const bom = buildBom(current, {addedPurchase: {name: "1 server for growth", usd: 10_000}});
+  const rows = csvParse(formatBomAsCsv(bom).replace("\uFEFF", ""));
+  const sumUpfront = (scope: string) => sum(rows, (row) => (row.Scope === scope ? Number(row["Upfront (USD)"]) : 0));
+  expect(sumUpfront("Required today")).toBeCloseTo(4 * 10_000);
+  expect(sumUpfront("For growth")).toBe(10_000);
+});
