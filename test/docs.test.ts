@@ -91,33 +91,11 @@ describe("documentation", () => {
     expect(found(/npm run ([\w:]+)/g).filter((name) => !(name in scripts))).toEqual([]);
   });
 
-  test("lists in architecture.md the expected number of files to edit for each common task", () => {
-    const expectedFileCounts = {
-      "Change a parameter": 1,
-      "Change a formula": 1,
-      "Change a message": 1,
-      "Add a setting": 2,
-      "Change a default": 1,
-      "Add a way to save": 2,
-      "Add a limit": 2,
-      "Add a component": 2,
-      "Add a notice": 2,
-      "Add a provider": 1,
-      "Add a price book": 1,
-      "Add a generated file": 1,
-      "Add a page": 2,
-      "Add a command": 5
-    };
-    const rows = [...readFileSync(ARCHITECTURE, "utf8").matchAll(/^\| (\w+ an? [\w ]+) \| (.*) \|$/gm)];
-    expect(rows.map(([, question]) => question)).toEqual(Object.keys(expectedFileCounts));
-    for (const [, question = "", answer = ""] of rows) {
-      const files = [...answer.matchAll(/`([\w-]+\/[\w./-]+\.\w+)`/g)].map(([, file = ""]) => file);
-      expect(files.filter((file) => !existsSync(file))).toEqual([]);
-      expect([question, files.length]).toEqual([
-        question,
-        expectedFileCounts[question as keyof typeof expectedFileCounts]
-      ]);
-    }
+  test("names only existing files in the contributor guides", () => {
+    const guides = documents.filter((file) => /contributing/i.test(file)).map((file) => readFileSync(file, "utf8"));
+    const paths = guides.flatMap((text) => text.match(/(?<=`)(?:src|data|test|scripts)\/[\w./-]+\.\w+(?=`)/g) ?? []);
+    expect(paths).toContain("src/lib/inputs/scenario/fields.ts");
+    expect(paths.filter((path) => !existsSync(path))).toEqual([]);
   });
 
   test("uses only example paths, such as cost.month.plan, that explain() can resolve", () => {

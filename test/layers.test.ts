@@ -75,12 +75,14 @@ describe.each(Object.entries(layersByGroup))("src/lib/%s", (group, layers) => {
   });
 });
 
-describe("the lab directory", () => {
-  test("is not imported by anything in src", () => {
-    const files = sourceFiles("src").filter((file) => !file.startsWith("src/.observablehq/"));
-    const imports = files.flatMap((file) => parseImports(file, readFileSync(file, "utf8")));
-    expect(imports.filter(({target}) => target.startsWith("lab/"))).toEqual([]);
-  });
+test.each([
+  ["src", "lab/"],
+  ["src/system", "src/cli"],
+  ["src/data", "src/components/"]
+])("%s imports nothing from %s", (directory, forbidden) => {
+  const files = sourceFiles(directory).filter((file) => !file.startsWith("src/.observablehq/"));
+  const imports = files.flatMap((file) => parseImports(file, readFileSync(file, "utf8")));
+  expect(imports.filter(({target}) => target.startsWith(forbidden))).toEqual([]);
 });
 
 describe("architecture.md", () => {

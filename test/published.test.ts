@@ -4,10 +4,13 @@ import {parseArguments} from "../src/cli/arguments.js";
 import {runCliCommand} from "../src/cli/run.js";
 import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
 import {formatScenarioFile} from "../src/lib/inputs/scenario/file.js";
+import type {PlanCostBreakdown} from "../src/lib/model/cost/cost.js";
+import type {Plan} from "../src/lib/model/plan/plan.js";
 import {explain, plan, planJson, risk} from "../src/library.js";
+import {recompute, summarizeCost, summarizeRecomputed} from "./recompute/recompute.js";
 import {cliFiles} from "./support/cli-files.js";
 import {catalog} from "./support/library.js";
-import {formatVectorPlan, type Vector, withoutVersion} from "./support/vectors.js";
+import {formatVectorPlan, type Vector, vectors, withoutVersion} from "./support/vectors.js";
 
 const halves = ["us-east", "eu-west"].map((name) => ({name, share: 0.5}));
 const classes = [
@@ -43,6 +46,11 @@ describe("published test vectors", () => {
     const list = currentVectors.map((vector) => JSON.stringify(vector)).join(",\n");
     const text = `{"schema": "headroom.vectors/1",\n"sources": ${JSON.stringify(sources)},\n"vectors": [\n${list}\n]}\n`;
     await expect(text).toMatchFileSnapshot("../schema/vectors.json");
+  });
+
+  test.each(vectors())("have the cost that an independent calculation gives for their BOM: $name", (vector) => {
+    const published = vector.plan as Plan;
+    expect(summarizeCost(published.cost as PlanCostBreakdown)).toEqual(summarizeRecomputed(recompute(published)));
   });
 
   test("match the output of headroom plan byte for byte", async () => {

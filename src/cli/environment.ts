@@ -2,16 +2,16 @@
 // src/cli.ts implements that interface, which keeps src/lib free of I/O.
 
 import type {InventoryImportLookupTables} from "../importers/list.js";
-import type {SweepFormat, SweepOutputStream, SweepRunInputs} from "../lib/analyses/sweep/rows.js";
+import type {SweepFormat, SweepRunInputs} from "../lib/analyses/sweep/rows.js";
 import type {DecodedTableText} from "../lib/common/text/files.js";
 import type {TableParseOptions} from "../lib/common/text/tables.js";
 import type {CloudWithPublicPriceList, PriceBook, PriceBookId} from "../lib/inputs/catalog/price-books.js";
-import type {InstanceTypeRow} from "../lib/inputs/catalog/price-schemas.js";
 import type {OperationsTables} from "../lib/inputs/catalog/tables.js";
-import type {CommitmentTerm} from "../lib/inputs/catalog/vocabulary.js";
 import type {ConfigFile} from "../operations/config/config-file.js";
 import type {DeploymentConfigTables} from "../operations/config/tables.js";
 import type {HealthCheckDefinitions} from "../operations/health-check/tables.js";
+import type {ParameterSweepOutputLines} from "../system/parallel-sweep.js";
+import type {PriceListClient} from "../system/price-lists.js";
 import type {ParsedCommand} from "./arguments.js";
 import type {ExitCode} from "./exit-codes.js";
 
@@ -73,10 +73,6 @@ export interface CliEnvironment {
   readonly write: (directory: string, files: readonly ConfigFile[], force: boolean) => string | undefined;
 }
 
-/** The output lines of a running `headroom sweep`, with counts of the rows and errors so far. */
-export type ParameterSweepOutputLines = Pick<SweepOutputStream, "rows" | "errors"> &
-  Pick<LineStreamedCommandOutput, "lines">;
-
 /** A function that runs `headroom sweep` and returns its CSV or NDJSON lines. It may use several threads. */
 export type ParameterSweepRunner = (sweep: SweepRunInputs, format: SweepFormat) => ParameterSweepOutputLines;
 
@@ -89,32 +85,4 @@ export interface LineStreamedCommandOutput {
   readonly notes: () => readonly string[];
   /** Returns whether planning failed for every output row. Call it only after the last line has been read. */
   readonly failed?: () => boolean;
-}
-
-/** A client that downloads instance prices from one cloud's public API. */
-export interface PriceListClient {
-  readonly name: string;
-  /** The default URL of the price list, which --from can override. */
-  readonly address: string;
-  readonly read: (request: PriceListRequest) => Promise<CloudListPrice[]>;
-}
-
-/** A request for the prices of the given instance types in one cloud region. */
-export interface PriceListRequest {
-  readonly region: string;
-  readonly shapes: readonly InstanceTypeRow[];
-  readonly address: string;
-  readonly today: string;
-  readonly download: {readonly headers: Readonly<Record<string, string>>; readonly log: (message: string) => void};
-}
-
-/** A cloud's list price for one instance type and commitment term. */
-export interface CloudListPrice {
-  readonly instance: string;
-  readonly term: CommitmentTerm;
-  /** The price in USD per hour. An upfront payment is spread over the hours of the commitment term. */
-  readonly usd: number;
-  readonly allUpfront: boolean;
-  /** The ISO date on which the list was published or the price took effect. */
-  readonly asOf: string;
 }

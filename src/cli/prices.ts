@@ -6,8 +6,9 @@ import {throwInvalidValue} from "../lib/common/text/parse.js";
 import type {PriceBook} from "../lib/inputs/catalog/price-books.js";
 import type {PriceRow} from "../lib/inputs/catalog/price-schemas.js";
 import {formatPriceBookCsv} from "../lib/model/cost/custom-price-book.js";
+import type {CloudListPrice} from "../system/price-lists.js";
 import type {ParsedCommand} from "./arguments.js";
-import type {CliEnvironment, CloudListPrice, PartialCommandResult} from "./environment.js";
+import type {CliEnvironment, PartialCommandResult} from "./environment.js";
 
 /**
  * Downloads a cloud's instance prices as a custom price book. Nothing is written until every region has been read.

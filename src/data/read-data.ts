@@ -13,11 +13,12 @@ export function readDataFile(path: string): string {
   return readFileSync(new URL(`../../data/${path}`, moduleUrl), "utf8");
 }
 
-/** Lists the shell, Markdown and YAML files below a directory of data/, as sorted paths relative to that directory. */
-export function listDataTemplates(folder: string): string[] {
+/** Lists everything below a directory of data/, as sorted paths relative to that directory. */
+export function listDataFiles(folder: string): string[] {
   const paths = readdirSync(new URL(`../../data/${folder}`, moduleUrl), {recursive: true, encoding: "utf8"});
-  return paths
-    .map((path) => path.replaceAll("\\", "/"))
-    .filter((path) => /\.(sh|md|yaml|conf)$/.test(path))
-    .sort();
+  return paths.map((path) => path.replaceAll("\\", "/")).sort();
 }
+
+/** Lists the shell, Markdown and YAML files below a directory of data/. */
+export const listDataTemplates = (folder: string): string[] =>
+  listDataFiles(folder).filter((path) => /\.(sh|md|yaml|conf)$/.test(path));

@@ -5,10 +5,20 @@ import {existsSync} from "node:fs";
 import {availableParallelism} from "node:os";
 import {fileURLToPath} from "node:url";
 import {MessageChannel, Worker} from "node:worker_threads";
-import type {ParameterSweepOutputLines} from "../cli/environment.js";
 import {countSweepScenarios} from "../lib/analyses/sweep/grid.js";
-import {type SweepFormat, type SweepRunInputs, type SweepShard, streamSweepOutput} from "../lib/analyses/sweep/rows.js";
+import {
+  type SweepFormat,
+  type SweepOutputStream,
+  type SweepRunInputs,
+  type SweepShard,
+  streamSweepOutput
+} from "../lib/analyses/sweep/rows.js";
 import type {SweepBatchRequest, SweepBatchResult} from "./sweep-worker.js";
+
+/** The output lines of a running `headroom sweep`, with counts of the rows and errors so far. */
+export type ParameterSweepOutputLines = Pick<SweepOutputStream, "rows" | "errors"> & {
+  readonly lines: Iterable<string> | AsyncIterable<string>;
+};
 
 /**
  * The number of scenarios sent to a worker thread at once. Larger batches need fewer messages, but leave threads idle

@@ -2,10 +2,38 @@
 
 import {max} from "d3-array";
 import {csvParseRows} from "d3-dsv";
-import type {CloudListPrice, PriceListClient, PriceListRequest} from "../cli/environment.js";
 import type {CloudWithPublicPriceList} from "../lib/inputs/catalog/price-books.js";
+import type {InstanceTypeRow} from "../lib/inputs/catalog/price-schemas.js";
 import type {CommitmentTerm} from "../lib/inputs/catalog/vocabulary.js";
 import {downloadJson, downloadTextByLine} from "./download.js";
+
+/** A client that downloads instance prices from one cloud's public API. */
+export interface PriceListClient {
+  readonly name: string;
+  /** The default URL of the price list, which --from can override. */
+  readonly address: string;
+  readonly read: (request: PriceListRequest) => Promise<CloudListPrice[]>;
+}
+
+/** A request for the prices of the given instance types in one cloud region. */
+export interface PriceListRequest {
+  readonly region: string;
+  readonly shapes: readonly InstanceTypeRow[];
+  readonly address: string;
+  readonly today: string;
+  readonly download: {readonly headers: Readonly<Record<string, string>>; readonly log: (message: string) => void};
+}
+
+/** A cloud's list price for one instance type and commitment term. */
+export interface CloudListPrice {
+  readonly instance: string;
+  readonly term: CommitmentTerm;
+  /** The price in USD per hour. An upfront payment is spread over the hours of the commitment term. */
+  readonly usd: number;
+  readonly allUpfront: boolean;
+  /** The ISO date on which the list was published or the price took effect. */
+  readonly asOf: string;
+}
 
 /** The client for each cloud's public pricing API. Each client expects the response format that its cloud documents. */
 export const cloudPricingApiClients: Readonly<Record<CloudWithPublicPriceList, PriceListClient>> = {

@@ -27,7 +27,7 @@ import {formatCount, formatNumber, formatPercent} from "../../lib/common/text/fo
 import {GLOBAL_REGION} from "../../lib/inputs/scenario/parse.js";
 import {offersGuideSizing} from "../../lib/inputs/scenario/platform.js";
 import {poolRoles} from "../../lib/inputs/scenario/pool-choices.js";
-import {bomTiers, type GlobalBomTier, globalBomTiers} from "../../lib/inputs/tiers/registry.js";
+import {type BomTier, bomTiers, globalBomTiers} from "../../lib/inputs/tiers/registry.js";
 import {listOwnedHosts} from "../../lib/model/plan/existing-design.js";
 import {renderDeltaFromBaseline} from "../delta.js";
 import {
@@ -183,16 +183,15 @@ function renderGlobalTier({global, globalRegion}: ArchitectureDiagram, diagram: 
     const host = lines[0]?.tier === "thanos" && ` · joins ${live.plan.demand.managementClusters[0]?.id}`;
     return [renderVmSquares(lines), el("small", "", renderTotals(lines, linesBefore), host)];
   };
-  const storage = (tier: Extract<GlobalBomTier, {storage: "object"}>, lines: readonly BomLine[]) => {
+  const storage = (tier: BomTier, lines: readonly BomLine[]) => {
     const {objectTB} = sumBomLines(lines);
     const tbBefore = sumBomLines(before.lines.filter((line) => line.tier === tier.id)).objectTB;
-    const days = tier.retentionSetting && live.plan.scenario[tier.retentionSetting];
-    const retention = typeof days === "number" && ` · ${formatNumber(days)}-day retention`;
+    const retention = ` · ${formatNumber(live.plan.scenario.objectRetentionDays)}-day retention`;
     const size = [`${formatNumber(objectTB)} TB `, renderDeltaFromBaseline(objectTB, tbBefore), retention];
     return [el("div", `storage tier-${tier.id}`), el("small", "", size)];
   };
   const cards = globalBomTiers.map((tier) =>
-    card(tier.id, (lines) => (tier.storage === "object" ? storage(tier, lines) : vms(lines)))
+    card(tier.id, (lines) => (tier.id === "object-storage" ? storage(tier, lines) : vms(lines)))
   );
 
   const regionNote = el("small", "", ` in ${globalRegion}`);

@@ -1,24 +1,15 @@
 // Explains why each BOM tier is on or off in a plan. It reports the decisions of the rules that sized the plan.
 
-import {min} from "d3-array";
-import {evaluateAsNumbers, type ModelValuesAsNumbers} from "../common/engine/value.js";
+import {evaluateAsNumbers} from "../common/engine/value.js";
 import {formatPercent} from "../common/text/format.js";
 import {formatMessage} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
-import type {DedicatedNodesThresholdCheckResult, GlobalTierEnablementInput} from "../inputs/tiers/definition.js";
-import {
-  type BomTier,
-  type BomTierScenarioFieldKey,
-  type DedicatedNodesEligibleTierId,
-  type GlobalBomTier,
-  getGlobalTierSwitch,
-  includesBomTier
-} from "../inputs/tiers/registry.js";
+import {type BomTier, type DedicatedNodesEligibleTierId, includesBomTier} from "../inputs/tiers/registry.js";
 import {getSizingMethodTraits} from "../model/base/basis-traits.js";
 import {createSizingContext} from "../model/base/context.js";
 import {estimateManagementClusterDemand} from "../model/demand/demand.js";
-import {decideIfTierGetsDedicatedNodes} from "../model/nodes/dedicated-nodes.js";
+import {computeTierShareOfOneWorkerNode, getsDedicatedNodes} from "../model/nodes/dedicated-nodes.js";
 import {getAssumedManagementNodeCount} from "../model/nodes/node-groups.js";
 import {countManageableClusters} from "../model/plan/capacity.js";
 import {findLargestManagementClusterDemand, isProvidedByManagedService, type Plan} from "../model/plan/plan.js";
@@ -42,46 +33,26 @@ export interface BomTierStatus {
  * it.
  */
 export function explainBomTierStatus(tier: BomTier, planned: Plan, catalog: Catalog): BomTierStatus {
-  if (tier.scope === "global") return explainGlobalTier(tier, planned, catalog);
-  if (tier.scope === "region") return createStatus("included", null, catalog);
+  const {id, scope, setting} = tier;
+  if (!setting) return createStatus(scope === "region" ? "included" : "always", null, catalog);
+  if (scope === "cluster") return explainDedicatedNodes(id as DedicatedNodesEligibleTierId, setting, planned, catalog);
 
-  switch (tier.switch.kind) {
-    case "none":
-      return createStatus("always", null, catalog);
-    case "dedicated-nodes":
-      return explainDedicatedNodes(tier.id as DedicatedNodesEligibleTierId, tier.switch.setting, planned, catalog);
-  }
+  // The NKP scaling guide can add or omit a tier regardless of its setting, so the BOM shows whether it is on.
+  const {management, bill} = planned;
+  const isOn = includesBomTier(bill, id);
+  const input = isOn ? null : {[setting]: true};
+  if (id !== "fleet") return createStatus(isOn ? "metrics" : "metrics-off", input, catalog);
+  if (management.clusters < 2) return createStatus("no-fleet", null, catalog);
+  return createStatus(isOn || management.layout === "hierarchical" ? "fleet" : "fleet-off", input, catalog);
 }
 
 function createStatus(reason: string, input: ScenarioInput | null, catalog: Catalog): BomTierStatus {
   return {why: formatMessage(catalog, `tier/${reason}`), input, thresholdClusters: null};
 }
 
-/**
- * Collects the facts that decide whether a fleet-wide service such as Thanos is deployed: whether the user requested
- * it, whether there are several management clusters, and whether they form a hierarchy.
- */
-export function buildGlobalTierEnablementInput({management}: Plan, isRequested: boolean): GlobalTierEnablementInput {
-  return {
-    isRequested,
-    hasSeveralManagementClusters: management.clusters >= 2,
-    isHierarchical: management.layout === "hierarchical"
-  };
-}
-
-function explainGlobalTier(tier: GlobalBomTier, planned: Plan, catalog: Catalog): BomTierStatus {
-  const {setting, decide} = getGlobalTierSwitch(tier);
-
-  // The NKP scaling guide can add or omit a tier regardless of its setting, so the BOM shows whether it was requested.
-  const isOn = includesBomTier(planned.bill, tier.id);
-  const {reason} = decide(buildGlobalTierEnablementInput(planned, isOn));
-  const canEnable = !isOn && decide(buildGlobalTierEnablementInput(planned, true)).isOn;
-  return createStatus(reason, canEnable ? {[setting]: true} : null, catalog);
-}
-
 function explainDedicatedNodes(
   tier: DedicatedNodesEligibleTierId,
-  setting: BomTierScenarioFieldKey,
+  setting: NonNullable<BomTier["setting"]>,
   planned: Plan,
   catalog: Catalog
 ): BomTierStatus {
@@ -90,13 +61,13 @@ function explainDedicatedNodes(
 
   const isOn = includesBomTier(planned.bill, tier);
   const input = isOn ? null : {[setting]: "own"};
-  const {reason, checks} = decideAtScale(1, tier, planned, catalog);
-  const check = checks.find((candidate) => candidate.reason === reason) ?? checks[0];
-  if (!check) return createStatus(reason, input, catalog);
+  if (planned.scenario[setting] !== "auto") return createStatus("chosen", input, catalog);
 
+  // The load grows linearly, so today's fleet and one twice as large give the scale at which it reaches the threshold.
   const clusters = findLargestManagementClusterDemand(planned)?.clusters ?? 0;
-  const doubled = decideAtScale(2, tier, planned, catalog).checks;
-  const scale = min(checks, (current, index) => findScaleAtThreshold(current, doubled[index] ?? current));
+  const check = decideAtScale(1, tier, planned, catalog);
+  const slope = decideAtScale(2, tier, planned, catalog).load - check.load;
+  const scale = slope > 0 ? 1 + (check.threshold / 100 - check.load) / slope : undefined;
 
   // A threshold beyond the management cluster's capacity is never reached, because another cluster is added first.
   const scaleWhenFull = Math.max(1, countManageableClusters(planned) / planned.scenario.clusters);
@@ -118,10 +89,8 @@ function explainDedicatedNodes(
   };
 
   // A cluster that is built to the standard size has the standard cluster's tiers, so `isOn` comes from the BOM.
-  return {why: formatMessage(catalog, `tier/${isOn ? check.reason : "shared"}`, params), input, thresholdClusters};
+  return {why: formatMessage(catalog, `tier/${isOn ? "separate" : "shared"}`, params), input, thresholdClusters};
 }
-
-type Check = ModelValuesAsNumbers<DedicatedNodesThresholdCheckResult>;
 
 /**
  * Decides whether a BOM tier would get dedicated nodes if the largest management cluster had `scale` times its current
@@ -132,7 +101,7 @@ function decideAtScale(
   tier: DedicatedNodesEligibleTierId,
   planned: Plan,
   catalog: Catalog
-): {readonly isOn: boolean; readonly reason: string; readonly checks: readonly Check[]} {
+): {readonly isOn: boolean; readonly load: number; readonly threshold: number} {
   const {id = "", region = "", clusters = 1, machines = 1} = findLargestManagementClusterDemand(planned) ?? {};
   return evaluateAsNumbers(() => {
     const context = createSizingContext(planned.scenario, catalog);
@@ -142,16 +111,10 @@ function decideAtScale(
       getAssumedManagementNodeCount(context),
       context
     );
-    const {isOn, reason, listChecks} = decideIfTierGetsDedicatedNodes(tier, demand, context);
-    return {isOn, reason, checks: listChecks()};
+    return {
+      isOn: getsDedicatedNodes(tier, demand, context),
+      load: computeTierShareOfOneWorkerNode(tier, demand, context),
+      threshold: context.rule("own-nodes-from")
+    };
   });
-}
-
-/**
- * Returns the multiple of today's fleet size at which a load reaches its threshold, extrapolating from today's fleet
- * and one twice as large. Returns `undefined` if the load does not grow.
- */
-function findScaleAtThreshold({load, threshold, isPercent}: Check, doubled: Check): number | undefined {
-  const slope = doubled.load - load;
-  return slope > 0 ? 1 + ((isPercent ? threshold / 100 : threshold) - load) / slope : undefined;
 }

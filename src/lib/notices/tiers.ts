@@ -10,8 +10,8 @@ import {
   type BomTier,
   type BomTierId,
   bomTiers,
-  getBomTierContainingRole,
-  getGlobalTierSwitch
+  getBomTier,
+  getBomTierContainingRole
 } from "../inputs/tiers/registry.js";
 import {getPlanHardwareTotals, type Plan, plan} from "../model/plan/plan.js";
 import {type BomSubtotal, sumBomForTier} from "../model/plan/roll-up.js";
@@ -58,7 +58,7 @@ export function summarizeBomTiers(planned: Plan, catalog: Catalog): BomTierSumma
     const {iops = null, writeMBps = null} = greatest(lines, ({iops}) => iops ?? -1) ?? {};
     const latencyMs = min(lines, ({latencyMs}) => latencyMs) ?? null;
     const isOn = lines.length > 0;
-    if (!isOn && tier.switch.kind === "none") return [];
+    if (!isOn && !tier.setting) return [];
 
     const {why, input, thresholdClusters} = explainBomTierStatus(tier, planned, catalog);
     if (input && !quotes.has(id)) {
@@ -87,8 +87,8 @@ function estimateCostOfEnablingTier(
   const quotes = new Map<BomTierId, HardwareAndCostDifference>();
 
   // The NKP scaling guide can omit a tier whose setting is already on. The switch then adds no cost to split.
-  const isAlreadySet = tier.scope === "global" && planned.scenario[getGlobalTierSwitch(tier).setting] === true;
-  const buckets = bomTiers.filter((other) => other.switch.kind === "follows" && other.switch.tier === tier);
+  const isAlreadySet = planned.scenario.centraliseMetrics;
+  const buckets = tier.id === "thanos" ? [getBomTier("object-storage")] : [];
   for (const bucket of isAlreadySet ? [] : buckets) {
     const storage = sumBomForTier(enabled, bucket);
     const month = storage.month && Math.max(0, Math.min(storage.month.plan, rest.month ?? 0));

@@ -13,9 +13,7 @@ import {
   providers,
   providersByAlias
 } from "../catalog/vocabulary.js";
-import {bomTierScenarioFields} from "../tiers/registry.js";
-import type {Approval, OwnedHardware} from "./approval.js";
-import {approvalFields} from "./approval.js";
+import {type Approval, approvalFields, type OwnedHardware} from "./approval.js";
 import {
   booleanFieldConstraints,
   type ClusterProfile,
@@ -480,8 +478,7 @@ export const scenarioFields = {
   ...hardwareFields,
   ...approvalFields,
   ...priceFields,
-  ...growthFields,
-  ...bomTierScenarioFields
+  ...growthFields
 } satisfies Record<string, FieldDefinition & {readonly group: FieldGroup}>;
 
 export type FieldKey = keyof typeof scenarioFields;

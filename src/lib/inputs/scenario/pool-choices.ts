@@ -31,7 +31,7 @@ export const CANARY_ENVIRONMENT = "canary";
 
 /** The roles of the BOM lines whose hardware can be chosen. Appliances and buckets have no choice of nodes. */
 export const poolRoles: readonly BomComponentRole[] = bomTiers
-  .filter(({scope, storage}) => scope !== "region" && storage === "block")
+  .filter(({scope, id}) => scope !== "region" && id !== "object-storage")
   .flatMap(listBomTierRoles);
 
 /** Kubernetes supports no larger cluster. */

@@ -1,105 +1,158 @@
-// Lists the BOM tiers, and derives the tier IDs, roles and settings from the list. To add a tier, see
-// docs/contributing/architecture.md.
+// Lists the tiers of the BOM, such as Control plane and Thanos, and the kinds of BOM line in each.
 
-import {controlPlaneBomTier} from "./control-plane.js";
-import {controllersBomTier} from "./controllers.js";
-import type {BomComponentRoleDefinition, BomTierDefinition, BomTierToggleDefinition} from "./definition.js";
-import {etcdBomTier} from "./etcd.js";
-import {fleetControllerBomTier} from "./fleet-controller.js";
-import {hostedControlPlanesBomTier} from "./hosted-control-planes.js";
-import {metricsStorageBomTier} from "./metrics-storage.js";
-import {observabilityBomTier} from "./observability.js";
-import {platformBomTier} from "./platform.js";
-import {thanosBomTier} from "./thanos.js";
-import {vmManagersBomTier} from "./vm-managers.js";
+interface Tier {
+  readonly id: string;
+  readonly name: string;
+  /** The color in the downloadable diagram. The site's colors are in src/style/tokens.css. */
+  readonly color: `#${string}`;
+  /** Whether each management cluster has the tier, each region, or the fleet as a whole. */
+  readonly scope: "cluster" | "region" | "global";
+  /** The setting that gives a cluster tier dedicated nodes, or that turns a global tier on. */
+  readonly setting?: "etcdNodes" | "observabilityNodes" | "controllerNodes" | "fleetController" | "centraliseMetrics";
+  readonly roles: Readonly<Record<string, BomComponentRoleDefinition>>;
+}
 
-const definitions = [
-  controlPlaneBomTier,
-  etcdBomTier,
-  observabilityBomTier,
-  controllersBomTier,
-  platformBomTier,
-  hostedControlPlanesBomTier,
-  vmManagersBomTier,
-  fleetControllerBomTier,
-  thanosBomTier,
-  metricsStorageBomTier
-] as const;
+/** The definition of a role, which is one kind of BOM line such as "etcd": its label and the constraints on its VMs. */
+export interface BomComponentRoleDefinition {
+  readonly name: string;
+  /** Whether the VMs run a Kubernetes control plane or etcd, and so need dedicated cores and host anti-affinity. */
+  readonly isControlPlane?: boolean;
+  /**
+   * Whether the VMs run other clusters' etcd as pods. They need etcd's disks and dedicated cores, but can share hosts.
+   */
+  readonly runsEtcdPods?: boolean;
+  /** Whether a cloud's managed Kubernetes service replaces the VMs. */
+  readonly isCloudManaged?: boolean;
+  /** Whether a VM that is too large for a host or an instance type can be split into smaller VMs. */
+  readonly isDivisible?: boolean;
+  /** Whether the VMs hold copies of the same data, which must not share a server. */
+  readonly hasCopies?: boolean;
+}
 
-type Definition = (typeof definitions)[number];
+const tiers = [
+  {
+    id: "control-plane",
+    name: "Control plane",
+    color: "#3b5bdb",
+    scope: "cluster",
+    roles: {"control-plane": {name: "Control plane", isControlPlane: true, isCloudManaged: true}}
+  },
+  {
+    id: "etcd",
+    name: "Dedicated etcd",
+    color: "#9552d6",
+    scope: "cluster",
+    setting: "etcdNodes",
+    roles: {etcd: {name: "Dedicated etcd", isControlPlane: true, isCloudManaged: true}}
+  },
+  {
+    id: "observability",
+    name: "Observability",
+    color: "#0e9594",
+    scope: "cluster",
+    setting: "observabilityNodes",
+    roles: {observability: {name: "Observability", hasCopies: true}}
+  },
+  {
+    id: "controllers",
+    name: "Controllers",
+    color: "#d9622b",
+    scope: "cluster",
+    setting: "controllerNodes",
+    roles: {controllers: {name: "Controllers"}}
+  },
+  {
+    id: "platform",
+    name: "Platform workers",
+    color: "#929aa8",
+    scope: "cluster",
+    roles: {platform: {name: "Platform workers"}}
+  },
+  {
+    id: "hosted-control-planes",
+    name: "Hosted control planes",
+    color: "#4aa3df",
+    scope: "cluster",
+    roles: {"hosted-control-planes": {name: "Hosted control planes", runsEtcdPods: true, hasCopies: true}}
+  },
+  {
+    id: "vm-managers",
+    name: "VM management",
+    color: "#7a8594",
+    scope: "region",
+    roles: {"vm-manager": {name: "VM manager"}}
+  },
+  {
+    id: "fleet",
+    name: "Fleet controller",
+    color: "#c98a06",
+    scope: "global",
+    setting: "fleetController",
+    roles: {
+      "fleet-control-plane": {name: "Fleet cluster control plane", isControlPlane: true, isCloudManaged: true},
+      "fleet-workers": {name: "Fleet cluster workers"},
+      "federation-controller": {name: "Fleet cluster control plane (Hierarchical)", isControlPlane: true}
+    }
+  },
+  // Under calculated sizing, Prometheus and Thanos Receive run on each management cluster's own nodes instead.
+  {
+    id: "thanos",
+    name: "Thanos",
+    color: "#d1548a",
+    scope: "global",
+    setting: "centraliseMetrics",
+    roles: {
+      "central-observability": {name: "Central observability", isDivisible: true},
+      "regional-observability": {name: "Regional observability", isDivisible: true},
+      prometheus: {name: "Prometheus", hasCopies: true},
+      "thanos-sidecar": {name: "Thanos Sidecar"},
+      "thanos-query": {name: "Thanos Query"},
+      "thanos-store": {name: "Thanos Store", hasCopies: true},
+      "thanos-compactor": {name: "Thanos Compactor"}
+    }
+  },
+  {
+    id: "object-storage",
+    name: "Object storage",
+    color: "#5f9a3c",
+    scope: "global",
+    setting: "centraliseMetrics",
+    roles: {"object-storage": {name: "Object storage"}}
+  }
+] as const satisfies readonly Tier[];
+
+type Row = (typeof tiers)[number];
 type KeysOfEach<Union> = Union extends unknown ? keyof Union : never;
-type Intersection<Union> = (Union extends unknown ? (member: Union) => void : never) extends (all: infer All) => void
-  ? All
-  : never;
 
-export type BomTierId = Definition["id"];
-/** The ID of a global tier with the given kind of storage. */
-export type GlobalTierId<Storage> = Extract<Definition, {scope: "global"; storage: Storage}>["id"];
+export type BomTierId = Row["id"];
+export type BomTier = Tier & {readonly id: BomTierId};
+
 /** The kind of a BOM line, such as "control-plane" or "thanos-query". Each role belongs to one BOM tier. */
-export type BomComponentRole = KeysOfEach<Definition["roles"]>;
+export type BomComponentRole = KeysOfEach<Row["roles"]>;
 
-/**
- * The ID of a BOM tier that can run on either shared or dedicated nodes, such as "etcd". It is also a
- * `BomComponentRole`.
- */
-export type DedicatedNodesEligibleTierId = Extract<Definition, {switch: {kind: "dedicated-nodes"}}>["id"];
-
-/**
- * The name of a scenario field that turns a BOM tier on or sets its retention. The type is derived from the tier
- * definitions, so a misspelled name fails to compile where the field is read.
- */
-export type BomTierScenarioFieldKey =
-  | Extract<Definition["switch"], {setting: string}>["setting"]
-  | Extract<Definition, {retentionSetting: string}>["retentionSetting"];
-
-/** The definition of a registered BOM tier, such as Control plane or Thanos. */
-export type BomTier = BomTierDefinition<string, BomTierScenarioFieldKey> & {readonly id: BomTierId};
-
-/** A BOM tier that all management clusters share, such as Thanos. */
-export type GlobalBomTier = Extract<BomTier, {scope: "global"}>;
+/** The ID of a tier that runs on either shared or dedicated nodes. It is also a `BomComponentRole`. */
+export type DedicatedNodesEligibleTierId = Extract<Row, {scope: "cluster"; setting: string}>["id"];
 
 /** All BOM tiers, in the order in which the BOM lists them. */
-export const bomTiers: readonly BomTier[] = definitions;
+export const bomTiers: readonly BomTier[] = tiers;
+export const globalBomTiers: readonly BomTier[] = bomTiers.filter(({scope}) => scope === "global");
 
-export const globalBomTiers: readonly GlobalBomTier[] = bomTiers.filter((tier) => tier.scope === "global");
-
-type TierSettings = object & Intersection<Extract<Definition, {settings: object}>["settings"]>;
-
-/**
- * The scenario fields that BOM tiers add. scenario/fields.ts merges them with the other fields and checks their types.
- */
-export const bomTierScenarioFields: TierSettings = Object.assign({}, ...bomTiers.map(({settings}) => settings));
-
-/**
- * Returns the roles in a BOM tier, such as "thanos-query" and "thanos-store", in the order in which the BOM lists them.
- */
 export const listBomTierRoles = (tier: BomTier): BomComponentRole[] => Object.keys(tier.roles) as BomComponentRole[];
 
 const tiersById = Object.fromEntries(bomTiers.map((tier) => [tier.id, tier])) as Record<BomTierId, BomTier>;
-
 const tiersByRole = Object.fromEntries(
   bomTiers.flatMap((tier) => listBomTierRoles(tier).map((role) => [role, tier]))
 ) as Record<BomComponentRole, BomTier>;
-
 const rolesById: Record<BomComponentRole, BomComponentRoleDefinition> = Object.assign(
   {},
   ...bomTiers.map(({roles}) => roles)
 );
 
 export const getBomTier = (id: BomTierId): BomTier => tiersById[id];
-
 export const getBomTierContainingRole = (role: BomComponentRole): BomTier => tiersByRole[role];
-
 export const getBomComponentRoleDefinition = (role: BomComponentRole): BomComponentRoleDefinition => rolesById[role];
 
 /** Returns whether any of `lines` belongs to the BOM tier `id`. */
 export function includesBomTier(lines: readonly {readonly role: BomComponentRole}[], id: BomTierId): boolean {
   return lines.some(({role}) => getBomTierContainingRole(role).id === id);
-}
-
-/** Returns the on/off switch of a shared service. Object storage has none of its own, so it uses Thanos's switch. */
-export function getGlobalTierSwitch({
-  switch: tierSwitch
-}: GlobalBomTier): BomTierToggleDefinition<BomTierScenarioFieldKey> {
-  return tierSwitch.kind === "follows" ? tierSwitch.tier.switch : tierSwitch;
 }

@@ -1,7 +1,6 @@
 // Defines one sizing strategy for each basis: calculated sizing, the NKP scaling guide, and the larger of the two.
 
 import type {Scenario} from "../../inputs/scenario/fields.js";
-import {globalBomTiers} from "../../inputs/tiers/registry.js";
 import type {BomLineHardware, TraceableBomLine} from "../base/bill.js";
 import type {ClusterContext, SizingContext} from "../base/context.js";
 import {
@@ -43,24 +42,19 @@ export interface SizingMethodImplementation {
   readonly globalTierLines: (fleet: SharedServiceSizingInput, context: SizingContext) => TraceableBomLine[];
 }
 
-const tiersOutsideGuide = globalBomTiers.filter(({isInGuide}) => !isInGuide);
-
 const guide: SizingMethodImplementation = {
   advice: computeScalingGuideRecommendedLayout,
   rows: (load, context, choices) =>
     applyChoicesToGuidePools(buildScalingGuideBomLines(load.table, context), load.demand, context, choices),
   targets: (published) => published,
-  globalTierLines: (fleet, context) => [
-    ...buildScalingGuideSharedServiceBomLines(fleet, context),
-    ...buildSharedServiceBomLines(tiersOutsideGuide, fleet, context)
-  ]
+  globalTierLines: buildScalingGuideSharedServiceBomLines
 };
 
 const demand: SizingMethodImplementation = {
   advice: () => undefined,
   rows: (load, context, choices) => sizeNodeGroupsForEstimatedLoad({demand: load.demand(), context, choices}),
   targets: (published, load, context) => raiseIopsTargetToDemand(published, load.demand(), context),
-  globalTierLines: (fleet, context) => buildSharedServiceBomLines(globalBomTiers, fleet, context)
+  globalTierLines: buildSharedServiceBomLines
 };
 
 const larger: SizingMethodImplementation = {
@@ -71,8 +65,7 @@ const larger: SizingMethodImplementation = {
   },
   globalTierLines: (fleet, context) => {
     const guideLines = buildScalingGuideSharedServiceBomLines(fleet, context);
-    const calculatedTiers = guideLines.length ? tiersOutsideGuide : globalBomTiers;
-    return [...guideLines, ...buildSharedServiceBomLines(calculatedTiers, fleet, context)];
+    return guideLines.length ? guideLines : buildSharedServiceBomLines(fleet, context);
   }
 };
 

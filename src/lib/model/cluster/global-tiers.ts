@@ -1,4 +1,4 @@
-// Builds the BOM lines of the enabled global tiers under calculated sizing, from the sizes that their definitions give.
+// Builds the BOM lines of the enabled global tiers under calculated sizing.
 
 import {groups} from "d3-array";
 import {sumValuesBy} from "../../common/engine/common-formulas.js";
@@ -13,22 +13,19 @@ import {
 } from "../../common/engine/value.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
-import {
-  type BomComponentRole,
-  type GlobalBomTier,
-  getBomComponentRoleDefinition,
-  getGlobalTierSwitch
-} from "../../inputs/tiers/registry.js";
+import {type BomComponentRole, getBomComponentRoleDefinition} from "../../inputs/tiers/registry.js";
 import {createBomLineHardware, type TraceableBomLine} from "../base/bill.js";
 import type {SizingContext} from "../base/context.js";
 import {mapNodeGroupSizeFields, type NodeGroupSizeField, nodeGroupSizeFieldLabels} from "../base/guide.js";
-import {getBucketFormulas, getServiceFormulas} from "../demand/global-tier-formulas.js";
+import {sizeFleetCluster} from "../demand/fleet-cluster.js";
 import type {
   GlobalTierSizingContext,
   ObjectStorageBucketSize,
   SharedServiceComponentSize
 } from "../demand/global-tier-types.js";
 import {getPlatformWithEnabledComponents} from "../demand/platform.js";
+import {sizeMetricsBucket} from "../demand/thanos-bucket.js";
+import {sizeCompactors, sizeQueriers, sizeStoreGateways} from "../demand/thanos-components.js";
 import {getMinimumWorkerCountAndSize} from "../nodes/node-sizes.js";
 import {estimateComponentDiskWrites} from "./disk-writes.js";
 import {buildBomLineAtLocation, hasOneManagementCluster, type SharedServiceSizingInput} from "./shared-services.js";
@@ -40,9 +37,8 @@ interface TierScope extends Pick<GlobalTierSizingContext, "managementClusters" |
   readonly suffix: string;
 }
 
-/** Builds the BOM lines of each enabled service in `tiers`, such as Thanos, sized from the fleet's estimated load. */
+/** Builds the BOM lines of the fleet controller, Thanos and its buckets, sized from the fleet's estimated load. */
 export function buildSharedServiceBomLines(
-  tiers: readonly GlobalBomTier[],
   fleet: SharedServiceSizingInput,
   context: SizingContext
 ): TraceableBomLine[] {
@@ -51,32 +47,33 @@ export function buildSharedServiceBomLines(
   const hasSeveralManagementClusters = !hasOneManagementCluster(management);
   const wholeFleet: TierScope = {region: GLOBAL_REGION, suffix: "", managementClusters: management.clusters, demand};
 
-  return tiers.flatMap((tier) => {
-    const {setting, decide} = getGlobalTierSwitch(tier);
-    const isRequested = context.scenario[setting] === true;
-    if (!decide({isRequested, isHierarchical, hasSeveralManagementClusters}).isOn) return [];
-
-    const scopes = (tier.followsResidency && splitByResidency(fleet, context)) || [wholeFleet];
-    return scopes.flatMap((scope) => {
-      const tierContext: GlobalTierSizingContext = {
-        scenario: context.scenario,
-        managementClusters: scope.managementClusters,
-        input: context.input,
-        rule: context.rule,
-        constant: context.constant,
-        isHierarchical,
-        nodeOverhead: getPlatformWithEnabledComponents(context).perNode,
-        demand: scope.demand,
-        getMinimumWorkers: () => getMinimumWorkerCountAndSize(context),
-        getStoredObjects: demand
-      };
-      return tier.storage === "object"
-        ? buildBucketLine(getBucketFormulas(tier.id).sizeBucket(tierContext), setting, scope, context)
-        : getServiceFormulas(tier.id)
-            .sizeComponents(tierContext)
-            .map((size) => buildComponentLine(size, scope, context));
-    });
+  const toContext = (scope: TierScope): GlobalTierSizingContext => ({
+    scenario: context.scenario,
+    managementClusters: scope.managementClusters,
+    input: context.input,
+    rule: context.rule,
+    constant: context.constant,
+    isHierarchical,
+    nodeOverhead: getPlatformWithEnabledComponents(context).perNode,
+    demand: scope.demand,
+    getMinimumWorkers: () => getMinimumWorkerCountAndSize(context),
+    getStoredObjects: demand
   });
+
+  const {fleetController, centraliseMetrics} = context.scenario;
+  const hub =
+    hasSeveralManagementClusters && (fleetController || isHierarchical) ? sizeFleetCluster(toContext(wholeFleet)) : [];
+  const metricScopes = centraliseMetrics ? (splitByResidency(fleet, context) ?? [wholeFleet]) : [];
+  return [
+    ...hub.map((size) => buildComponentLine(size, wholeFleet, context)),
+    ...metricScopes.flatMap((scope) => {
+      const thanos = toContext(scope);
+      return [sizeQueriers, sizeStoreGateways, sizeCompactors].map((size) =>
+        buildComponentLine(size(thanos), scope, context)
+      );
+    }),
+    ...metricScopes.map((scope) => buildBucketLine(sizeMetricsBucket(toContext(scope)), scope, context))
+  ];
 }
 
 /**
@@ -118,13 +115,12 @@ function splitByResidency(
 
 function buildBucketLine(
   bucket: ObjectStorageBucketSize,
-  setting: string,
   {region, suffix}: TierScope,
   context: SizingContext
 ): TraceableBomLine {
-  const instances = createValueCitingScenarioField(setting, "One shared instance", "instances", 1);
+  const instances = createValueCitingScenarioField("centraliseMetrics", "One shared instance", "instances", 1);
   return {
-    ...buildLine(bucket.role as BomComponentRole, {id: bucket.role + suffix, region}, {}, instances),
+    ...buildLine(bucket.role, {id: bucket.role + suffix, region}, {}, instances),
     storageClass: "object",
     objectTB: toLowPlanHigh(bucket.objectTB),
     ...estimateDiskWrites(bucket, context)
@@ -137,7 +133,7 @@ function buildComponentLine(
   {region, suffix}: TierScope,
   context: SizingContext
 ): TraceableBomLine {
-  const role = size.role as BomComponentRole;
+  const role = size.role;
   const instances =
     size.nodes === undefined
       ? (size.instances ?? createValueCitingScenarioField("layout", "Single instance", "instances", 1))

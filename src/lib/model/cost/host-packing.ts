@@ -22,15 +22,10 @@ import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import {poolRoles} from "../../inputs/scenario/pool-choices.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
 import {listCustomVmSizes} from "../../inputs/scenario/vm-sizes.js";
-import {
-  getBomComponentRoleDefinition,
-  getBomTierContainingRole,
-  getGlobalTierSwitch
-} from "../../inputs/tiers/registry.js";
+import {getBomComponentRoleDefinition} from "../../inputs/tiers/registry.js";
 import {type BomLineMachines, findChosenNodeSize, getNodeOrInstanceCount, type TraceableBomLine} from "../base/bill.js";
 import {cacheInPlanner} from "../base/planner.js";
-import type {CpuAndMemory} from "../base/resources.js";
-import {mapCpuAndMemory} from "../base/resources.js";
+import {type CpuAndMemory, mapCpuAndMemory} from "../base/resources.js";
 import {
   countHostsForLoad,
   findOversizedVmResource,
@@ -99,7 +94,7 @@ export function limitToHostSize(vms: IdenticalVmGroup, host: HostResourceAmounts
 }
 
 export function isObjectStorageBomLine({role}: Pick<TraceableBomLine, "role">): boolean {
-  return getBomTierContainingRole(role).storage === "object";
+  return role === "object-storage";
 }
 
 /**
@@ -328,12 +323,11 @@ export function computeVmSizes(
  */
 export function convertObjectStorageToHostDiskGB(line: TraceableBomLine): TraceableBomLine {
   const {objectTB, total} = line;
-  const tier = getBomTierContainingRole(line.role);
-  if (!objectTB || tier.storage !== "object") return line;
+  if (!objectTB) return line;
 
   const disk = figure("Disk for object storage", "GB");
   const storageGB = disk`{TB}${objectTB} × 1000`;
-  const instances = createValueCitingScenarioField(getGlobalTierSwitch(tier).setting, "Object stores", "", 1);
+  const instances = createValueCitingScenarioField("centraliseMetrics", "Object stores", "", 1);
   return {...line, instances, storageGB, total: {...total, storageGB}};
 }
 

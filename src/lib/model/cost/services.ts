@@ -6,13 +6,12 @@ import type {LowPlanHigh} from "../../common/engine/estimates.js";
 import {createValueCitingScenarioField, figure, type ModelValue, type Operand} from "../../common/engine/value.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
-import {getBomTierContainingRole} from "../../inputs/tiers/registry.js";
 import type {TraceableBomLine} from "../base/bill.js";
 import {countFleetMachines, createSizingContext} from "../base/context.js";
 import {findPriceRegion} from "../base/price-regions.js";
 import {estimateWorkloadClusterSeries} from "../demand/demand.js";
-import {getBucketFormulas} from "../demand/global-tier-formulas.js";
 import type {BucketRequestEstimateInput, MonthlyBucketRequests} from "../demand/global-tier-types.js";
+import {estimateMetricsBucketRequests} from "../demand/thanos-bucket.js";
 import {
   attributeCostToBomLine,
   attributeCostToRegion,
@@ -75,9 +74,6 @@ export function estimateBucketRequests(
   {line, plan, pricing}: Omit<ServiceUsage, "place">,
   objectTB: LowPlanHigh<ModelValue>
 ): MonthlyBucketRequests {
-  const tier = getBomTierContainingRole(line.role);
-  if (tier.storage !== "object") throw new Error(`${line.id} has object storage, but its tier has block storage`);
-
   const {input, rule, constant} = createSizingContext(pricing.scenario, pricing.catalog);
   const buckets = plan.bill.filter(({role}) => role === line.role);
   const share =
@@ -88,7 +84,7 @@ export function estimateBucketRequests(
   const takeShare = <Total extends Operand>(label: string, unit: string, total: Total) =>
     (share === false ? total : figure(label, unit)`{fleet total}${total} × {share}${share}`) as Total;
 
-  return getBucketFormulas(tier.id).estimateRequests({
+  return estimateMetricsBucketRequests({
     scenario: pricing.scenario,
     demand: () => ({
       series: takeShare("Series in this bucket", "series", plan.demand.fleet.series),

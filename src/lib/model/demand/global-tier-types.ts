@@ -2,8 +2,21 @@
 
 import type {LowLikelyHigh, LowPlanHigh} from "../../common/engine/estimates.js";
 import type {ModelValue, Operand} from "../../common/engine/value.js";
-import type {SizingParameterGetters} from "../../inputs/tiers/definition.js";
+import type {BomComponentRole} from "../../inputs/tiers/registry.js";
 import type {CpuAndMemory} from "../base/resources.js";
+
+/**
+ * The scenario, with the functions that a BOM tier uses to look up scenario fields, sizing rules and model constants.
+ */
+export interface SizingParameterGetters {
+  readonly scenario: Readonly<Record<string, unknown>>;
+  /** Returns the value of a numeric scenario field. */
+  input(key: string): ModelValue;
+  /** Returns the value of a row in data/rules.csv. */
+  readonly rule: (id: string) => ModelValue;
+  /** Returns the low, likely and high value of a row in data/demand/constants.csv. */
+  readonly constant: (id: string) => LowLikelyHigh<ModelValue>;
+}
 
 /**
  * The inputs for sizing Thanos: the scenario and model parameters, plus the whole fleet's series and metrics storage.
@@ -25,8 +38,8 @@ export interface GlobalTierSizingContext extends ThanosSizingInput {
   readonly getStoredObjects: () => Readonly<Record<"logicalMB" | "peakWritesPerSecond", LowLikelyHigh<ModelValue>>>;
 }
 
-interface LineIdentity<Role extends string> {
-  readonly role: Role;
+interface LineIdentity {
+  readonly role: BomComponentRole;
   /**
    * The write load, such as samples per second, from which the disk's IOPS and throughput targets are computed. Set it
    * only if the role has a row in data/demand/disk-writes.csv.
@@ -38,7 +51,7 @@ interface LineIdentity<Role extends string> {
  * The size of one component of a fleet-wide service, such as Thanos Query. It has one instance, unless `nodes` or
  * `instances` is set.
  */
-export interface SharedServiceComponentSize<Role extends string = string> extends LineIdentity<Role> {
+export interface SharedServiceComponentSize extends LineIdentity {
   /** The node count, if the component is a Kubernetes node pool. */
   readonly nodes?: Operand;
   /** The instance count, if the component runs as pods and scales out. */
@@ -52,7 +65,7 @@ export interface SharedServiceComponentSize<Role extends string = string> extend
 }
 
 /** The capacity of an object storage bucket. */
-export interface ObjectStorageBucketSize<Role extends string = string> extends LineIdentity<Role> {
+export interface ObjectStorageBucketSize extends LineIdentity {
   readonly objectTB: Operand;
 }
 
@@ -69,13 +82,4 @@ export interface BucketRequestEstimateInput extends ThanosSizingInput {
 export interface MonthlyBucketRequests {
   readonly reads: Operand;
   readonly writes: Operand;
-}
-
-export interface ServiceFormulas<Role extends string = string> {
-  readonly sizeComponents: (context: GlobalTierSizingContext) => readonly SharedServiceComponentSize<Role>[];
-}
-
-export interface BucketFormulas<Role extends string = string> {
-  readonly sizeBucket: (context: GlobalTierSizingContext) => ObjectStorageBucketSize<Role>;
-  readonly estimateRequests: (context: BucketRequestEstimateInput) => MonthlyBucketRequests;
 }

@@ -3,8 +3,7 @@
 
 import {formula} from "../../common/engine/formula.js";
 import {figure, type ModelValue, type Operand} from "../../common/engine/value.js";
-import type {SizingParameterGetters} from "../../inputs/tiers/definition.js";
-import type {ThanosSizingInput} from "./global-tier-types.js";
+import type {SizingParameterGetters, ThanosSizingInput} from "./global-tier-types.js";
 
 /** The days that tiered retention keeps a resolution if a coarser one takes over. */
 const TIERED_RETENTION_RULES = {

@@ -14,7 +14,7 @@ import {
 } from "./thanos-blocks.js";
 import {estimateFleetSampleRate} from "./thanos-components.js";
 
-export function sizeMetricsBucket(context: GlobalTierSizingContext): ObjectStorageBucketSize<"object-storage"> {
+export function sizeMetricsBucket(context: GlobalTierSizingContext): ObjectStorageBucketSize {
   const objectTB = context.demand().objectStorageTB;
   return {role: "object-storage", objectTB, writeLoad: estimateFleetSampleRate(context)};
 }

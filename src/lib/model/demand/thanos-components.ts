@@ -5,9 +5,13 @@ import {nodeCountForReplicasFormula} from "../../common/engine/common-formulas.j
 import type {LowLikelyHigh} from "../../common/engine/estimates.js";
 import {formula} from "../../common/engine/formula.js";
 import {figure, type ModelValue, type Operand, toLowLikelyHigh} from "../../common/engine/value.js";
-import type {SizingParameterGetters} from "../../inputs/tiers/definition.js";
 import type {CpuAndMemory} from "../base/resources.js";
-import type {GlobalTierSizingContext, SharedServiceComponentSize, ThanosSizingInput} from "./global-tier-types.js";
+import type {
+  GlobalTierSizingContext,
+  SharedServiceComponentSize,
+  SizingParameterGetters,
+  ThanosSizingInput
+} from "./global-tier-types.js";
 import {combineIndependentRanges} from "./independent-ranges.js";
 import {
   estimateCompactedBlocksPerStream,
@@ -43,7 +47,7 @@ export function estimateFleetSampleRate({demand, input, rule}: ThanosSizingInput
 }
 
 /** Sizes Thanos Query and its frontend for the memory and CPU time of the concurrent queries. */
-export function sizeQueriers(context: GlobalTierSizingContext): SharedServiceComponentSize<"thanos-query"> {
+export function sizeQueriers(context: GlobalTierSizingContext): SharedServiceComponentSize {
   const {constant, input, rule} = context;
   const series = estimateQueriedSeries(context.demand().series, context);
   const queryMB = estimateQueryMemoryMB("query", series, context);
@@ -95,7 +99,7 @@ export function computeMaxQuerySeries(memoryGiB: ModelValue, context: SizingPara
  * Sizes the store gateways. Their disks hold every index header, and their memory holds the headers that queries
  * usually read, the caches and the concurrent queries.
  */
-export function sizeStoreGateways(context: GlobalTierSizingContext): SharedServiceComponentSize<"thanos-store"> {
+export function sizeStoreGateways(context: GlobalTierSizingContext): SharedServiceComponentSize {
   const {constant, input, rule} = context;
   const blocks = figure("Blocks served per stream", "blocks")`
     ${estimateCompactedBlocksPerStream(context)} + ${rule("thanos-recent-headers")}`;
@@ -252,7 +256,7 @@ function sizeInstanceCpu(label: string, cores: Operand, {rule, nodeOverhead}: Gl
  * Sizes enough Thanos Compactors to keep up with ingestion. Each stream (one Prometheus's blocks) belongs to one
  * compactor, and each compactor has the memory and disk for the largest stream.
  */
-export function sizeCompactors(context: GlobalTierSizingContext): SharedServiceComponentSize<"thanos-compactor"> {
+export function sizeCompactors(context: GlobalTierSizingContext): SharedServiceComponentSize {
   const {constant, demand, rule} = context;
   const {series} = demand();
   const concurrency = rule("compactor-concurrency");

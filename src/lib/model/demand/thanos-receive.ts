@@ -9,7 +9,7 @@ import {
   type Operand,
   toLowLikelyHigh
 } from "../../common/engine/value.js";
-import type {SizingParameterGetters} from "../../inputs/tiers/definition.js";
+import type {SizingParameterGetters} from "./global-tier-types.js";
 
 export const ingesterMemoryMBFormula = formula(
   "{ingesters} × {base memory} + {replicas} × {series} × {kB per series}[ × {churn factor}] / 1000"

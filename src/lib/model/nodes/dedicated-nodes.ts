@@ -1,25 +1,12 @@
-// Decides which tiers of a management cluster get dedicated nodes. Each decision carries its reason and thresholds, so
-// that explanations do not repeat the rules.
+// Decides which tiers of a management cluster get dedicated nodes.
 
 import {productFormula} from "../../common/engine/common-formulas.js";
 import {formula} from "../../common/engine/formula.js";
-import type {ModelValue} from "../../common/engine/value.js";
-import {branchOnModelValues, figure, toLowLikelyHigh} from "../../common/engine/value.js";
+import {branchOnModelValues, figure, type ModelValue, toLowLikelyHigh} from "../../common/engine/value.js";
 import {getBomRoleDisplayName} from "../../inputs/catalog/vocabulary.js";
-import type {
-  BomTierEnablementDecision,
-  DedicatedNodesSettingDefinition,
-  DedicatedNodesThresholdCheckResult
-} from "../../inputs/tiers/definition.js";
-import {
-  type BomComponentRole,
-  type BomTierScenarioFieldKey,
-  type DedicatedNodesEligibleTierId,
-  getBomTier
-} from "../../inputs/tiers/registry.js";
+import {type BomComponentRole, type DedicatedNodesEligibleTierId, getBomTier} from "../../inputs/tiers/registry.js";
 import type {ClusterContext} from "../base/context.js";
-import type {CpuAndMemory} from "../base/resources.js";
-import {applyFormulaToCpuAndMemory} from "../base/resources.js";
+import {applyFormulaToCpuAndMemory, type CpuAndMemory} from "../base/resources.js";
 import type {TraceableManagementClusterDemand} from "../demand/demand.js";
 import {getPlatformWithEnabledComponents, isPrometheusInPlatformBenchmark} from "../demand/platform.js";
 import {getKubeletReservation} from "./kubelet-reservation.js";
@@ -27,54 +14,29 @@ import {computeWorkerAllocatable} from "./margins.js";
 import {estimateMonitoringRequests} from "./monitoring-pods.js";
 import {getEtcdMemberCount, type HasDedicatedNodesByTier} from "./node-sizes.js";
 
-/** Whether a BOM tier, such as etcd, gets dedicated nodes, and why. */
-export interface DedicatedNodesDecision extends BomTierEnablementDecision {
-  /** Returns the load and threshold of each rule for dedicated nodes. The list is empty if the user made the choice. */
-  readonly listChecks: () => readonly DedicatedNodesThresholdCheckResult[];
-}
-
-/**
- * Decides whether a BOM tier gets dedicated nodes. The user's setting wins. On "auto", the tier gets them once its load
- * reaches the threshold of any of its rules.
- */
-export function decideIfTierGetsDedicatedNodes(
+/** Returns whether a tier gets dedicated nodes: as the user chose, or else once it would fill enough of a worker. */
+export function getsDedicatedNodes(
   tier: DedicatedNodesEligibleTierId,
   demand: TraceableManagementClusterDemand,
   context: ClusterContext
-): DedicatedNodesDecision {
-  const {setting, rules, isInMeasuredUsage} = getBomTier(tier)
-    .switch as DedicatedNodesSettingDefinition<BomTierScenarioFieldKey>;
-  const choice = context.scenario[setting];
-  if (choice !== "auto") return {isOn: choice === "own", reason: "chosen", listChecks: () => []};
+): boolean {
+  const {setting} = getBomTier(tier);
+  const choice = setting && context.scenario[setting];
+  if (choice !== "auto") return choice === "own";
+  if (tier === "observability" && isPrometheusInPlatformBenchmark(context)) return false;
 
-  const {clusters, machines} = demand;
-  const load = {
-    clusters,
-    machines,
-    rule: context.rule,
-    estimateWorkerFill: () => computeTierShareOfOneWorkerNode(tier, demand, context)
-  };
-  const listChecks = () => rules.map((check) => check(load));
-
-  const isExempt = isInMeasuredUsage && isPrometheusInPlatformBenchmark(context);
-  const reached = isExempt ? undefined : listChecks().find(hasReachedThreshold);
-  return {isOn: reached !== undefined, reason: reached?.reason ?? "shared", listChecks};
+  const share = computeTierShareOfOneWorkerNode(tier, demand, context);
+  return branchOnModelValues(isAtLeastPercent, share, context.rule("own-nodes-from"));
 }
 
-const isAtLeast = (load: number, threshold: number) => load >= threshold;
 const isAtLeastPercent = (fraction: number, percent: number) => fraction >= percent / 100;
-
-function hasReachedThreshold({load, threshold, isPercent}: DedicatedNodesThresholdCheckResult): boolean {
-  return branchOnModelValues(isPercent ? isAtLeastPercent : isAtLeast, load, threshold);
-}
 
 /** Decides whether each of etcd, observability and the controllers gets dedicated nodes in a management cluster. */
 export function decideWhichTiersGetDedicatedNodes(
   demand: TraceableManagementClusterDemand,
   context: ClusterContext
 ): HasDedicatedNodesByTier {
-  const isDedicated = (tier: DedicatedNodesEligibleTierId) =>
-    decideIfTierGetsDedicatedNodes(tier, demand, context).isOn;
+  const isDedicated = (tier: DedicatedNodesEligibleTierId) => getsDedicatedNodes(tier, demand, context);
   return {
     etcd: isDedicated("etcd"),
     observability: isDedicated("observability"),
@@ -128,7 +90,7 @@ function estimateTierLoad(
  * Returns the fraction of one worker node's CPU or memory, whichever is higher, that etcd, Prometheus or the
  * controllers (`tier`) would use. It decides when the tier moves to dedicated nodes.
  */
-function computeTierShareOfOneWorkerNode(
+export function computeTierShareOfOneWorkerNode(
   tier: DedicatedNodesEligibleTierId,
   demand: TraceableManagementClusterDemand,
   context: ClusterContext
@@ -136,7 +98,7 @@ function computeTierShareOfOneWorkerNode(
   // The load of the controllers and of Prometheus is divided by their node count, so that their dedicated nodes free
   // about as many workers as they add. etcd's load is deliberately not divided: the result is the total of all members,
   // despite the label's "per node". Three members therefore move out when each fills about a third of the
-  // `own-nodes-from` threshold. No reason is recorded, but the argument for dividing does not apply to etcd, which
+  // `own-nodes-from` threshold. The argument for dividing does not apply to etcd, which
   // leaves the control plane and frees no workers.
   const platform = getPlatformWithEnabledComponents(context);
 

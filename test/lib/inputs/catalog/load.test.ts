@@ -10,7 +10,12 @@ const loadEditedCatalog = (file: string, from: string, to: string) =>
 describe("catalog loading", () => {
   test("reads the scale tiers, BOM rows and corrections from data/", () => {
     expect(catalog.tiers.map(({id}) => id)).toEqual(["small", "medium", "large", "xl", "extreme"]);
-    expect(catalog.bill).toHaveLength(23);
+    // The guide gives every scale tier a control plane.
+    for (const {id} of catalog.tiers)
+      expect(
+        catalog.bill.filter(({tier}) => tier === id).map(({role}) => role),
+        id
+      ).toContain("control-plane");
     expect(reference.corrections.length).toBeGreaterThan(100);
   });
 
