@@ -1,11 +1,11 @@
 // Splits the TCO of a forecast into fiscal years.
 
-import {group, groups, sum} from "d3-array";
+import {sum} from "d3-array";
 import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
 import type {Currency} from "../../common/text/currency.js";
 import {roundPreservingTotal} from "../../model/cost/cost.js";
 import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
-import {getFiscalPeriod} from "./fiscal-year.js";
+import {groupByYear} from "./fiscal-year.js";
 import type {GrowthForecast} from "./forecast.js";
 import {
   computeDepreciationInWholeUsd,
@@ -15,7 +15,7 @@ import {
   OWED_LABEL,
   roundOwedAfterward
 } from "./money.js";
-import {describePaymentPeriod} from "./payments.js";
+import {describePaymentPeriod, type PaymentTotalsForPeriod} from "./payments.js";
 
 /**
  * The IDs of the cost components that add up to the TCO. The "later" component covers servers and cloud commitments
@@ -61,17 +61,13 @@ export function forecastAnnualCosts(forecast: GrowthForecast): CostForecast | un
   const {months, payments, money, growth} = forecast;
   if (!money) return undefined;
 
-  const getYear = (date: string) => getFiscalPeriod(date, growth.scenario).year;
-  const ordersByYear = group(forecast.orders, ({paidOn, year}) => paidOn && year);
-  const paidMonths = new Map(groups(months.slice(0, -1), ({fleet}) => getYear(fleet.date)));
-  const years = payments.slice(1).map((payment): FiscalYearCost => {
-    const inYear = paidMonths.get(getYear(payment.from)) ?? [];
-    const orders = ordersByYear.get(getYear(payment.from)) ?? [];
+  const years = groupByYear(months, growth.scenario).map(([year, inYear], index): FiscalYearCost => {
+    const payment = payments[index + 1] as PaymentTotalsForPeriod;
     return {
-      name: payment.months === MONTHS_PER_YEAR ? getYear(payment.from) : describePaymentPeriod(payment),
+      name: payment.months === MONTHS_PER_YEAR ? year : describePaymentPeriod(payment),
       clusters: inYear.at(-1)?.fleet.clusters ?? 0,
-      upfront: sum(orders, ({month, upfront}) => (month ? 0 : upfront)),
-      later: sum(orders, ({month, upfront}) => (month ? upfront : 0)),
+      upfront: index ? 0 : money.atStart,
+      later: payment.purchased + payment.renewed,
       recurring: payment.byMonth,
       depreciation: sum(inYear, (month) => month.depreciation),
       owed: payment === payments.at(-1) ? (money.owedAfterward ?? 0) : 0

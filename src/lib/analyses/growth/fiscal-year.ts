@@ -1,5 +1,6 @@
 // Assigns dates to fiscal years and quarters.
 
+import {groups} from "d3-array";
 import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {growthFields} from "../../inputs/scenario/growth-fields.js";
@@ -23,4 +24,12 @@ export function getFiscalPeriod(date: string, {fiscalYearStart}: Pick<Scenario, 
     year: firstMonth === 1 ? String(year) : `FY${month >= firstMonth ? year + 1 : year}`,
     quarter: `Q${Math.floor(monthsIntoYear / MONTHS_PER_QUARTER) + 1}`
   };
+}
+
+/** Groups the months that a forecast pays for by year, which is the calendar year by default. The horizon date is not paid. */
+export function groupByYear<Month extends {readonly fleet: {readonly date: string}}>(
+  months: readonly Month[],
+  calendar: Pick<Scenario, "fiscalYearStart"> = {fiscalYearStart: growthFields.fiscalYearStart.options[0]}
+): [year: string, months: Month[]][] {
+  return groups(months.slice(0, -1), ({fleet}) => getFiscalPeriod(fleet.date, calendar).year);
 }

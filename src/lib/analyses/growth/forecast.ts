@@ -166,7 +166,7 @@ export function buildForecast(growth: GrowthForecastInputs, tables: Catalog): Gr
         {plan: () => planMonth(month.fleet, month.period, catalog)}
       )
   );
-  const payments = groupPaymentsByYear(months, orders);
+  const payments = groupPaymentsByYear(months);
 
   const owedAfterward = sumOwedAfterHorizon(prepayments.at(-1)?.lots ?? [], settings.horizon);
 

@@ -1,13 +1,13 @@
 // Summarizes a forecast as the hardware and cost of each month and year.
 
-import {rollups, sum} from "d3-array";
+import {sum} from "d3-array";
 import {GB_PER_GIB} from "../../common/engine/formula-compiler.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getCapacityLimitRow} from "../../model/base/context.js";
 import type {Design} from "../../model/design/design.js";
 import {getPlanHardwareTotals, type Plan} from "../../model/plan/plan.js";
-import type {ExistingHostCapacityCheck} from "../../notices/existing-host-fit.js";
-import {checkExistingHostCapacity} from "../../notices/existing-host-fit.js";
+import {checkExistingHostCapacity, type ExistingHostCapacityCheck} from "../../notices/existing-host-fit.js";
+import {groupByYear} from "./fiscal-year.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 import type {ForecastCostTotals} from "./money.js";
@@ -72,19 +72,15 @@ export function buildHardwareAndCostForecast(
   {current, months, money}: Pick<GrowthForecast, "current" | "months" | "money">,
   catalog: Catalog
 ): HardwareAndCostForecast {
-  const monthlyCosts = months
-    .slice(0, -1)
-    .flatMap(({fleet, cost}) => (cost ? {year: fleet.date.slice(0, 4), usd: cost.plan} : []));
-
   return {
     from: months[0]?.fleet.date ?? "",
     to: months.at(-1)?.fleet.date ?? "",
     months: months.map((month) => summarizeMonth(month, catalog)),
-    years: rollups(
-      monthlyCosts,
-      (yearMonths) => ({months: yearMonths.length, usd: roundToNearestCent(sum(yearMonths, ({usd}) => usd))}),
-      ({year}) => Number(year)
-    ).map(([year, sums]) => ({year, ...sums})),
+    years: groupByYear(months.filter(({cost}) => cost)).map(([year, inYear]) => ({
+      year: Number(year),
+      months: inYear.length,
+      usd: roundToNearestCent(sum(inYear, ({cost}) => cost?.plan))
+    })),
     total: months.at(-1)?.spent?.plan,
     money,
     hosts: forecastExistingHostFit(current, months, catalog)

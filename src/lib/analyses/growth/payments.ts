@@ -1,12 +1,12 @@
 // Groups a forecast's payments by fiscal year.
 
-import {group, sum} from "d3-array";
+import {sum} from "d3-array";
 import {formatMonthAndYear} from "../../common/text/dates.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {sumOneTimeCosts} from "../../model/cost/cost.js";
-import {getFiscalPeriod} from "./fiscal-year.js";
+import {groupByYear} from "./fiscal-year.js";
 import type {GrowthForecastMonth, MonthlyPayments} from "./forecast-month.js";
 import type {OrderItem} from "./orders/item.js";
 import {roundToNearestCent} from "./prepayments.js";
@@ -34,26 +34,21 @@ export function sumPrepayments(orders: readonly OrderItem[]): Pick<MonthlyPaymen
  * Returns the upfront payment followed by the payments of each fiscal year, or an empty list without prices. The
  * payments add up to the amortized cost of all months plus the prepayments that are not yet amortized at the end.
  */
-export function groupPaymentsByYear(
-  months: readonly GrowthForecastMonth[],
-  orders: readonly OrderItem[]
-): PaymentTotalsForPeriod[] {
+export function groupPaymentsByYear(months: readonly GrowthForecastMonth[]): PaymentTotalsForPeriod[] {
   const [first] = months;
   if (!first?.paid) return [];
   const date = first.fleet.date;
   const start = {from: date, to: date, months: 0, ...first.paid, byMonth: 0, total: first.paid.purchased};
 
-  const laterOrders = group(
-    orders.filter(({month}) => month > 0),
-    ({paidOn}) => paidOn
-  );
-  const monthlyPayments = months.slice(0, -1).map(({fleet: {date}, paid}): PaymentTotalsForPeriod => {
-    const {purchased, renewed} = sumPrepayments(laterOrders.get(date) ?? []);
-    const byMonth = paid?.byMonth ?? 0;
+  const toPayment = (month: GrowthForecastMonth): PaymentTotalsForPeriod => {
+    const {purchased = 0, renewed = 0} = month === first ? {} : {...month.paid};
+    const byMonth = month.paid?.byMonth ?? 0;
+    const {date} = month.fleet;
     return {purchased, renewed, byMonth, from: date, to: date, months: 1, total: purchased + renewed + byMonth};
-  });
-  const years = group(monthlyPayments, ({from}) => getFiscalPeriod(from, first.period.plan.scenario).year);
-  return [start, ...Array.from(years.values(), sumPayments)];
+  };
+
+  const years = groupByYear(months, first.period.plan.scenario);
+  return [start, ...years.map(([, inYear]) => sumPayments(inYear.map(toPayment)))];
 }
 
 /** One row of the payment table: a period, or the total of all periods. */
