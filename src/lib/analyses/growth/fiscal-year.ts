@@ -29,7 +29,7 @@ export function getFiscalPeriod(date: string, {fiscalYearStart}: Pick<Scenario, 
 /** Groups the months that a forecast pays for by year, which is the calendar year by default. The horizon date is not paid. */
 export function groupByYear<Month extends {readonly fleet: {readonly date: string}}>(
   months: readonly Month[],
-  calendar: Pick<Scenario, "fiscalYearStart"> = {fiscalYearStart: growthFields.fiscalYearStart.options[0]}
+  calendar: Pick<Scenario, "fiscalYearStart"> = {fiscalYearStart: "january"}
 ): [year: string, months: Month[]][] {
   return groups(months.slice(0, -1), ({fleet}) => getFiscalPeriod(fleet.date, calendar).year);
 }
