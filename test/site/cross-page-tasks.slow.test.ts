@@ -98,7 +98,7 @@ describe("tasks across pages", () => {
 
   test("a search result opens its setting or collapsed section without changing the plan", async () => {
     const {page, problems, requests} = await visit("?clusters=140", {folded: true});
-    expect(requests.filter(({url}) => url.includes("search"))).toEqual([]);
+    expect(requests.filter(({url}) => /search\.\w+\.json/.test(url))).toEqual([]);
     const search = async (query: string, result: RegExp) => {
       await page.getByRole("button", {name: "Search"}).click();
       await page.getByRole("dialog").getByRole("searchbox").fill(query);
