@@ -24,6 +24,7 @@ import {
   type OwnedHosts,
   type OwnedPool
 } from "../lib/inputs/scenario/approval.js";
+import {getHostListKey} from "../lib/inputs/scenario/field-kinds.js";
 import type {Scenario} from "../lib/inputs/scenario/fields.js";
 import {CANARY_ENVIRONMENT} from "../lib/inputs/scenario/pool-choices.js";
 import {getRegionPriceBookId} from "../lib/inputs/scenario/region-providers.js";
@@ -82,6 +83,7 @@ const planSchema = z.object({
   cost: z.object({
     lines: z.array(
       z.object({
+        id: text.default(""),
         kind: text,
         region: text,
         item: text,
@@ -96,6 +98,7 @@ const planSchema = z.object({
       z.object({
         region: text,
         server: text.default(""),
+        ownedId: text.optional(),
         hosts: amount,
         drives: amount.default({plan: 0}),
         used: z.number()
@@ -166,6 +169,7 @@ export function importApproval(
         line.managementCluster || line.objectTB ? [] : {id: line.id, ...recordPool(line, saved)}
       ),
       hosts,
+      ...(saved.cost.hosts.length > 0 && {hostList: getHostListKey(scenario.ownHosts)}),
       prepaid: [...assets, ...oneTime].map((asset) => ({...asset, since: start}))
     }
   };
@@ -318,12 +322,12 @@ function recordHosts(saved: SavedPlan, assets: readonly ServerOrCloudCommitment[
     sum(assets, (asset) => (asset.family === family && asset.region === region ? asset.units : 0));
   const objectTB = readFirstOrder(saved, "order", /([\d,.]+) TB of object storage/);
   if (saved.cost.hosts.length)
-    return saved.cost.hosts.map(({region, server}, index) => ({
+    return saved.cost.hosts.map(({region, server, ownedId}, index) => ({
       kind: "servers",
       region,
       model: server,
-      count: count("hosts", region),
-      withDrives: count("drives", region),
+      count: sum(assets, ({kind, units}) => (kind === getHardwareKind("hosts", region, server) ? units : 0)),
+      withDrives: ownedId ? 0 : count("drives", region),
       ...(index === 0 && objectTB > 0 && {objectTB})
     }));
 

@@ -1,6 +1,7 @@
 // Selects and assembles the configuration files for a plan, adds their headers, and compares them with existing files.
 
 import {formatCount} from "../../lib/common/text/format.js";
+import {formatAddress} from "../../lib/inputs/scenario/address.js";
 import {appendQueryParameters, formatScenarioQuery} from "../../lib/inputs/scenario/link.js";
 import {usesThanos} from "../../lib/model/fleet/size-fleet.js";
 import {generateBackupFiles} from "./backup.js";
@@ -245,7 +246,7 @@ export function addGeneratedFileHeader(
   const {scenario} = plan;
   const fleet = `${formatCount(scenario.clusters, "clusters")} with ${formatCount(scenario.machines, "machines")}`;
   const chosen = formatVersionQueryString(versions, tables, scenario.capiVersion);
-  const link = appendQueryParameters(formatScenarioQuery(scenario, catalog), chosen);
+  const link = formatAddress(appendQueryParameters(formatScenarioQuery(scenario, catalog), chosen));
   const origin = `${ORIGIN}${fleet}: configuration${link}`;
 
   const header = [...wrapLines(file.about), origin].map((line) => `# ${line}\n`).join("");

@@ -90,7 +90,12 @@ describe.each(Object.entries(fleets))("an approved plan with %s", (_, input) => 
 });
 
 test("servers that the user lists are subtracted from the order", () => {
-  const input = {...newServers, clusters: 400, ownHosts: {hosts: 9, cores: 16, memoryGiB: 128, diskTB: 3.84}};
+  const input = {
+    ...newServers,
+    clusters: 400,
+    server: ["16x128:3.84TB"],
+    ownHosts: {hosts: 9, cores: 16, memoryGiB: 128, diskTB: 3.84}
+  };
   const result = forecast(input);
   const [servers] = listPurchases(plan(input, result.catalog), result.catalog, getOrder(result, 0));
   expectAgreement(input);
@@ -120,7 +125,6 @@ test("running nodes are on the BOM, and are not ordered", () => {
 });
 
 test.each<[string, ScenarioInput, ScenarioInput, RegExp]>([
-  ["server", newServers, {server: ["64x512:7.68TB"]}, /your \d+ servers in region-1, because you chose another server/],
   ["kind of host", newServers, {hosts: "existing"}, /servers in region-1, because it runs on existing hosts/],
   ["provider", newServers, {provider: "aws"}, /management cluster in region-1 and \d+ servers .* another provider/],
   ["region", fleet, {regions}, /reservation of \d+ vCPU in region-1, because it has no region named region-1/],

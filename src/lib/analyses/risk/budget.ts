@@ -70,7 +70,10 @@ export function simulateP90Budget(
     const payments =
       (money.atStart + money.later) * purchases +
       (money.allMonths + (money.owedAfterward ?? 0)) * (costRatio("eachMonth", draw, sum) || 1);
-    return payments + (money.depreciation && money.depreciation * hardwareRatio(draw));
+
+    // Servers scale alike before and after they are approved.
+    const ownedRatio = planned[0]?.hosts.length ? purchases : hardwareRatio(draw);
+    return payments + (money.depreciation && money.depreciation * ownedRatio);
   });
   return Math.max(Math.round(money.tco), roundSimulatedValue(summarizeSamples(totals)?.p90 ?? 0));
 }

@@ -57,10 +57,12 @@ export function chooseServerModel(machines: readonly TraceableBomLine[], pricing
   const size = serverModel ?? choose(toNumbersFromOneSample(today));
   if (!today.some((lines) => lines.some(isObjectStorageBomLine))) return {size, hasDrives: false};
 
+  // Today's BOM gets hard drives if the first order does, so that it never lists more servers than are ordered.
+  const first = serverModel === undefined ? evaluateAsNumbers(() => listLoads([], 0, pricing))[1] : undefined;
   const rules = getServerPlacementRules(pricing);
   const values = {today, offer: describeOffer(size, pricing), terms: getTerms(pricing)};
   const hasDrives = branchOnNestedModelValues(values, ({today, offer, terms}) => {
-    const loads = [{start: 0, end: terms.lifetime, lines: today}];
+    const loads = [{start: 0, end: terms.lifetime, lines: first?.lines ?? today}];
     return findCheapestWithOwned([offer], {...terms, loads, rules, pricing}).hasDrives;
   });
   return {size, hasDrives};
