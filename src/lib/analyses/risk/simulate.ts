@@ -21,10 +21,11 @@ import {capacityLimitSeverities, type LimitSeverity, scalingGuideTierIds} from "
 import type {Scenario, ScenarioInput} from "../../inputs/scenario/fields.js";
 import {completeScenario, getDefaultMachineCount, usesNewOnPremServers} from "../../inputs/scenario/scenario.js";
 import {computeCostTotals} from "../../model/cost/cost.js";
+import {reuseBinPacking} from "../../model/cost/hosts.js";
 import {createPricingContext} from "../../model/cost/pricing.js";
 import type {DesignConstraints} from "../../model/design/design.js";
 import {sizeFleet, type TraceableUnpricedPlan} from "../../model/fleet/size-fleet.js";
-import {getServerModel, plan} from "../../model/plan/plan.js";
+import {plan} from "../../model/plan/plan.js";
 import {
   createMonteCarloInputReaders,
   type ScalarOrMonteCarloSamples,
@@ -103,7 +104,7 @@ export function keepPlannedServer(input: ScenarioInput, catalog: Catalog): Desig
   if (!usesNewOnPremServers(input)) return {};
 
   const planned = plan(input, catalog);
-  return {...planned.constraints, serverModel: getServerModel(planned)};
+  return {...planned.constraints, ...reuseBinPacking(planned.cost?.hosts), packing: undefined};
 }
 
 /** The costs of a set of simulations in USD, with one value per simulation. They are NaN without a price book. */

@@ -299,10 +299,9 @@ interface RegionPacking {
 export function reuseBinPacking(hosts: readonly ServersToBuyInRegion[] | undefined): DesignConstraints {
   if (!hosts?.[0]) return {};
   const packing = {
-    hasDrives: hosts.some(({drives}) => drives.plan > 0),
     gapsByRegion: new Map(hosts.map(({region, gaps}) => [region, gaps]))
   };
-  return {serverModel: hosts[0].server, packing};
+  return {serverModel: hosts[0].server, hasDrives: hosts.some(({drives}) => drives.plan > 0), packing};
 }
 
 function countDriveServers(

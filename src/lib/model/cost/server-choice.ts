@@ -48,9 +48,9 @@ export interface SelectedServerModel {
  * Hard drives are added once object storage would cost more on SSDs.
  */
 export function chooseServerModel(machines: readonly TraceableBomLine[], pricing: PricingContext): SelectedServerModel {
-  const {serverModel, packing} = pricing;
-  if (packing && (packing.hasDrives || !machines.some(isObjectStorageBomLine)))
-    return {size: serverModel ?? "", hasDrives: packing.hasDrives};
+  const {serverModel} = pricing;
+  if (serverModel !== undefined && (pricing.hasDrives || !machines.some(isObjectStorageBomLine)))
+    return {size: serverModel, hasDrives: pricing.hasDrives ?? false};
 
   const today = groupByRegion(machines, pricing);
   const choose = (lines: LinesByRegion) => evaluateAsNumbers(() => chooseForForecast(lines, pricing));

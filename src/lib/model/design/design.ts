@@ -79,6 +79,8 @@ export interface DesignConstraints {
   readonly isUnpriced?: boolean;
   /** The ID of the server model to buy. */
   readonly serverModel?: string | undefined;
+  /** Whether object storage is on hard drives, even if SSDs would cost less. */
+  readonly hasDrives?: boolean | undefined;
   /** An earlier packing of VMs onto `serverModel`, which simulations reuse because packing is slow. */
   readonly packing?: VmToServerBinPackingResult | undefined;
   /** Whether a management cluster can have more machines than any benchmark has tested. */
@@ -125,8 +127,6 @@ export function matchClusters<Cluster extends PlacedCluster>(
 
 /** The outcome of packing one plan's VMs onto new servers. */
 export interface VmToServerBinPackingResult {
-  /** Whether the new servers include hard drives for object storage. */
-  readonly hasDrives: boolean;
   /** The extra servers in each region, beyond what its total load requires, because VMs do not fill servers exactly. */
   readonly gapsByRegion: ReadonlyMap<string, number>;
 }

@@ -30,9 +30,10 @@ describe("reusing the plan's placement of VMs on hosts in simulations", () => {
       1
     );
     const hosts = planned.cost?.hosts;
-    const [fixed = Number.NaN, packed = Number.NaN] = [reuseBinPacking(hosts), {serverModel: hosts?.[0]?.server}].map(
-      (constraints) => quantile(simulateCosts(input, onprem, sample, constraints).month, 0.9)
-    );
+    const [fixed = Number.NaN, packed = Number.NaN] = [
+      reuseBinPacking(hosts),
+      {...reuseBinPacking(hosts), packing: undefined}
+    ].map((constraints) => quantile(simulateCosts(input, onprem, sample, constraints).month, 0.9));
     expect(Math.abs(fixed / packed - 1)).toBeLessThan(0.05);
   });
 });
