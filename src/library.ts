@@ -1,12 +1,12 @@
 // Defines the public API of the Headroom package, which plans a fleet with the built-in tables and price books.
 
 import {books, catalog} from "./data/embedded-tables.js";
+import {buildDesignReport} from "./lib/analyses/designs/report.js";
 import {explainPlanOrFailureValue} from "./lib/analyses/failure/failure.js";
 import {forecastGrowth} from "./lib/analyses/growth/forecast.js";
 import {defaultSimulationSettings} from "./lib/analyses/risk/parameters.js";
 import {type LimitRisk, simulateCostPercentiles, simulatePlanRisk} from "./lib/analyses/risk/risk.js";
 import type {Chance, Summary} from "./lib/analyses/risk/summary.js";
-import {buildDesignReport} from "./lib/analyses/search/report.js";
 import {MAX_SWEEP_SCENARIOS} from "./lib/analyses/sweep/grid.js";
 import {copyLazily} from "./lib/common/engine/lazy-copy.js";
 import {memoize} from "./lib/common/engine/memoize.js";

@@ -2,7 +2,7 @@ import {csvParse} from "d3";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {buildDecisionMemo} from "../src/lib/analyses/compare/memo.js";
-import {planAllLayouts} from "../src/lib/analyses/layout/layouts.js";
+import {planAllLayouts} from "../src/lib/analyses/designs/candidates/layouts.js";
 import {resolvePriceBookId} from "../src/lib/inputs/scenario/scenario.js";
 import {plan} from "../src/lib/model/plan/plan.js";
 import {formatPurchaseOrderCsv} from "../src/lib/outputs/order.js";

@@ -2,7 +2,7 @@
 
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
-import {offerOtherMetricsStore} from "../src/lib/analyses/offers/components.js";
+import {offerOtherMetricsStore} from "../src/lib/analyses/designs/offers/components.js";
 import type {LowPlanHighKey} from "../src/lib/common/engine/estimates.js";
 import type {PriceBook} from "../src/lib/inputs/catalog/price-books.js";
 import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";

@@ -1,8 +1,8 @@
 // Defines the work that the model benchmark measures. It imports only types, so it can run against any commit.
 
 import type * as tables from "../../src/data/embedded-tables.js";
+import type {searchDesigns} from "../../src/lib/analyses/designs/search.js";
 import type {forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
-import type {searchDesigns} from "../../src/lib/analyses/search/search.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import type {plan} from "../../src/lib/model/plan/plan.js";
 import type * as library from "../../src/library.js";

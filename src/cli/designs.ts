@@ -1,7 +1,7 @@
 // Implements `headroom designs`, which ranks the designs that meet the requirements.
 
-import {buildDesignReportInSteps} from "../lib/analyses/search/report.js";
-import {runStepsAsync} from "../lib/analyses/search/steps.js";
+import {buildDesignReportInSteps} from "../lib/analyses/designs/report.js";
+import {runStepsAsync} from "../lib/analyses/designs/steps.js";
 import {getDisplayCurrency} from "../lib/common/text/currency.js";
 import {plan} from "../lib/model/plan/plan.js";
 import {buildDesignsJson, formatDesignReport, formatDesignsCsv} from "../lib/outputs/designs.js";

@@ -1,11 +1,15 @@
 // Defines the CLI's exit codes, and evaluates the conditions of --fail-on.
 
 import {greatest} from "d3-array";
+import {
+  type CheckedMonth,
+  findRequirementMisses,
+  hasRequirements
+} from "../lib/analyses/designs/assessment/requirements.js";
 import {forecastGrowth} from "../lib/analyses/growth/forecast.js";
 import type {GrowthForecastMonth} from "../lib/analyses/growth/forecast-month.js";
 import {describeNextOrder} from "../lib/analyses/growth/next-order.js";
 import {capacityKinds, type OrderItemKind} from "../lib/analyses/growth/orders/item.js";
-import {type CheckedMonth, findRequirementMisses, hasRequirements} from "../lib/analyses/search/requirements.js";
 import {escapeMarkdown, formatCount, formatUsd, lowerFirst} from "../lib/common/text/format.js";
 import {formatMessage} from "../lib/inputs/catalog/messages.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";

@@ -1,5 +1,6 @@
 // Implements `headroom grow`, which forecasts hardware, purchases and cost month by month.
 
+import {findForecastMisses} from "../lib/analyses/designs/assessment/requirements.js";
 import {forecastRemainingCapacity} from "../lib/analyses/growth/capacity-table.js";
 import {forecastGrowth, type GrowthForecast} from "../lib/analyses/growth/forecast.js";
 import {addIdleCostToPercentiles} from "../lib/analyses/growth/limit-timelines.js";
@@ -7,7 +8,6 @@ import {buildOrderSchedule} from "../lib/analyses/growth/orders/table.js";
 import {simulateP90Budget} from "../lib/analyses/risk/budget.js";
 import {listGrowthRateParameters, simulateGrowthRisk} from "../lib/analyses/risk/growth-risk.js";
 import {listUncertainModelParameters} from "../lib/analyses/risk/parameters.js";
-import {findForecastMisses} from "../lib/analyses/search/requirements.js";
 import {getDisplayCurrency} from "../lib/common/text/currency.js";
 import {formatList} from "../lib/common/text/format.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";

@@ -1,14 +1,18 @@
 // Formats the output of `headroom layouts`.
 
-import {countMaxClustersDown} from "../lib/analyses/failure/messages.js";
 import {
   buildLayoutCostTable,
   describeAmortizedVsPaidCost,
   getLayoutNameAndDescription
-} from "../lib/analyses/layout/compare.js";
-import {explainWhyLayoutIsRuledOut, planAllLayouts} from "../lib/analyses/layout/layouts.js";
-import {answerLayoutQuestions, describeAdvisedLayout, describePayments} from "../lib/analyses/offers/layout-advice.js";
-import {searchDesigns} from "../lib/analyses/search/search.js";
+} from "../lib/analyses/designs/candidates/describe.js";
+import {explainWhyLayoutIsRuledOut, planAllLayouts} from "../lib/analyses/designs/candidates/layouts.js";
+import {
+  answerLayoutQuestions,
+  describeAdvisedLayout,
+  describePayments
+} from "../lib/analyses/designs/offers/layout-advice.js";
+import {searchDesigns} from "../lib/analyses/designs/search.js";
+import {countMaxClustersDown} from "../lib/analyses/failure/messages.js";
 import {
   formatCount,
   formatList,

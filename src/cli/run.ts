@@ -3,12 +3,12 @@
 import {buildBom} from "../lib/analyses/bom/bom.js";
 import {listPurchases} from "../lib/analyses/bom/purchases.js";
 import {comparePlansOnAllMetrics, type NamedPlanToCompare} from "../lib/analyses/compare/compare.js";
+import {explainPlanValueInAnyLayout} from "../lib/analyses/designs/candidates/explain.js";
 import {toPlanV2} from "../lib/analyses/explain/released-plan.js";
 import {buildExportedGrowthForecast} from "../lib/analyses/growth/exported-forecast.js";
 import {forecastGrowth} from "../lib/analyses/growth/forecast.js";
 import {findExtraHostPurchase} from "../lib/analyses/growth/money.js";
 import {getOrder} from "../lib/analyses/growth/orders/schedule.js";
-import {explainPlanValueInAnyLayout} from "../lib/analyses/layout/explain.js";
 import {listSimulationOutcomes} from "../lib/analyses/queries/protocol.js";
 import {forecastGrowthWithP90Budget} from "../lib/analyses/risk/budget.js";
 import {listUncertainModelParameters} from "../lib/analyses/risk/parameters.js";

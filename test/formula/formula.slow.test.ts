@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
+import {computeLayoutBlastRadiusAndLatency} from "../../src/lib/analyses/designs/candidates/layouts.js";
 import {explain} from "../../src/lib/analyses/explain/explain.js";
 import {analyzeOutageImpactAndRecovery} from "../../src/lib/analyses/failure/failure.js";
 import {computeBlastRadiusPerFailureDomain} from "../../src/lib/analyses/failure/losses.js";
 import {explainForecastValue, forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
-import {computeLayoutBlastRadiusAndLatency} from "../../src/lib/analyses/layout/layouts.js";
 import {computeTraceableWorkloadClusterSizing} from "../../src/lib/analyses/workload/workload.js";
 import type {Formula} from "../../src/lib/common/engine/formula.js";
 import {createValueCitingScenarioField, figure} from "../../src/lib/common/engine/value.js";
@@ -14,7 +14,7 @@ import {evaluateWithExplanations} from "../../src/lib/model/base/explanation.js"
 import {quantityInPriceTierFormula} from "../../src/lib/model/cost/pricing.js";
 import {buildTraceablePlan, plan} from "../../src/lib/model/plan/plan.js";
 import {traceCreationAndUpgradeTimes} from "../../src/lib/model/rollout/rollout.js";
-import {catalogWithCoordinates} from "../lib/analyses/layout/region-coordinates.js";
+import {catalogWithCoordinates} from "../lib/analyses/designs/region-coordinates.js";
 import {catalog, priceBook, pricedCatalog, reference} from "../support/library.js";
 import {scenarioPresets} from "../support/presets.js";
 import {scenario} from "../support/scenarios.js";

@@ -4,12 +4,12 @@ import {stringify} from "yaml";
 import {compare} from "../../src/evidence/compare.js";
 import {summarizePredictionAccuracy} from "../../src/lib/analyses/compare/evidence.js";
 import {buildDecisionMemo, summarizeSelectedPlan} from "../../src/lib/analyses/compare/memo.js";
+import {describeWorstRegionFailure} from "../../src/lib/analyses/designs/candidates/describe.js";
+import {planAllLayouts} from "../../src/lib/analyses/designs/candidates/layouts.js";
+import {listHostingChoices} from "../../src/lib/analyses/designs/candidates/providers.js";
 import {analyzeZoneClusterAndRegionOutages} from "../../src/lib/analyses/failure/failure.js";
 import {describeFailureTolerance, formatFailureSummary} from "../../src/lib/analyses/failure/messages.js";
-import {describeWorstRegionFailure} from "../../src/lib/analyses/layout/compare.js";
-import {planAllLayouts} from "../../src/lib/analyses/layout/layouts.js";
 import {findDesignOptions} from "../../src/lib/analyses/offers/options.js";
-import {listHostingChoices} from "../../src/lib/analyses/offers/providers.js";
 import {compareClusterLayoutsOverForecast} from "../../src/lib/analyses/queries/layout-forecast.js";
 import {
   listUntestedScaleWarnings,

@@ -1,8 +1,8 @@
 // Asks the workers for the cost of the same fleet under other terms: list prices, commitments and other providers.
 
+import {type HostingChoice, listHostingChoices} from "../../lib/analyses/designs/candidates/providers.js";
+import type {ComponentOffer} from "../../lib/analyses/designs/offers/components.js";
 import type {CostForecast} from "../../lib/analyses/growth/annual-cost.js";
-import type {ComponentOffer} from "../../lib/analyses/offers/components.js";
-import {type HostingChoice, listHostingChoices} from "../../lib/analyses/offers/providers.js";
 import type {HostingCost} from "../../lib/analyses/queries/hosting-cost.js";
 import type {CostOfAddingClusters} from "../../lib/analyses/whatif/marginal-cost.js";
 import {priceBookIds} from "../../lib/inputs/catalog/price-books.js";

@@ -2,8 +2,8 @@
 
 import * as Plot from "@observablehq/plot";
 import {least, sort} from "d3-array";
+import type {ComponentOffer} from "../../lib/analyses/designs/offers/components.js";
 import {roundAnnualCosts, tcoComponentIds} from "../../lib/analyses/growth/annual-cost.js";
-import type {ComponentOffer} from "../../lib/analyses/offers/components.js";
 import {
   type Currency,
   convertDollarAmountsInText,

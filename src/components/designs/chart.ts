@@ -2,10 +2,10 @@
 
 import * as Plot from "@observablehq/plot";
 import {max, min, sort} from "d3-array";
-import {describeDesignVerdict} from "../../lib/analyses/search/assess.js";
-import type {DesignReport} from "../../lib/analyses/search/report.js";
-import {formatMinutes} from "../../lib/analyses/search/requirements.js";
-import type {RankedDesign} from "../../lib/analyses/search/search.js";
+import {describeDesignVerdict} from "../../lib/analyses/designs/assessment/assess.js";
+import {formatMinutes} from "../../lib/analyses/designs/assessment/requirements.js";
+import type {DesignReport} from "../../lib/analyses/designs/report.js";
+import type {RankedDesign} from "../../lib/analyses/designs/search.js";
 import {convertDollarAmountsInText, formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatNumber} from "../../lib/common/text/format.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";

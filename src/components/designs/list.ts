@@ -1,9 +1,9 @@
 // Renders the ranked designs and, if none qualifies, the requirements to relax.
 
-import {describeDesignVerdict} from "../../lib/analyses/search/assess.js";
-import {type DesignReport, getCurrentDesign} from "../../lib/analyses/search/report.js";
-import {formatMinutes} from "../../lib/analyses/search/requirements.js";
-import type {RankedDesign} from "../../lib/analyses/search/search.js";
+import {describeDesignVerdict} from "../../lib/analyses/designs/assessment/assess.js";
+import {formatMinutes} from "../../lib/analyses/designs/assessment/requirements.js";
+import {type DesignReport, getCurrentDesign} from "../../lib/analyses/designs/report.js";
+import type {RankedDesign} from "../../lib/analyses/designs/search.js";
 import {convertDollarAmountsInText, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatCount, formatPercent} from "../../lib/common/text/format.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";

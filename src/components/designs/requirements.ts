@@ -1,8 +1,8 @@
 // Builds the four requirement inputs at the top of the Layouts page, each with how the current plan measures up.
 
-import type {DesignAssessment} from "../../lib/analyses/search/assess.js";
-import {describeBudgetCoverage} from "../../lib/analyses/search/budget.js";
-import {formatMinutes, type RequirementId, requirementIds} from "../../lib/analyses/search/requirements.js";
+import type {DesignAssessment} from "../../lib/analyses/designs/assessment/assess.js";
+import {describeBudgetCoverage} from "../../lib/analyses/designs/assessment/budget.js";
+import {formatMinutes, type RequirementId, requirementIds} from "../../lib/analyses/designs/assessment/requirements.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {formatPercent, formatUsd} from "../../lib/common/text/format.js";
 import {completeScenario} from "../../lib/inputs/scenario/scenario.js";

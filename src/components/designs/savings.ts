@@ -1,8 +1,8 @@
 // Renders the ways to save as a checklist, with the combined result of the checked ones.
 
-import {describeDesignVerdict} from "../../lib/analyses/search/assess.js";
-import {type DesignReport, getCurrentDesign} from "../../lib/analyses/search/report.js";
-import {areSavingsExclusive, combineSavings, type Saving} from "../../lib/analyses/search/savings.js";
+import {describeDesignVerdict} from "../../lib/analyses/designs/assessment/assess.js";
+import {areSavingsExclusive, combineSavings, type Saving} from "../../lib/analyses/designs/offers/savings.js";
+import {type DesignReport, getCurrentDesign} from "../../lib/analyses/designs/report.js";
 import {convertDollarAmountsInText, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatCount, formatPercent} from "../../lib/common/text/format.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";

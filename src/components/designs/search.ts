@@ -1,8 +1,8 @@
 // Runs the design search in a Web Worker after each scenario change, and shows its progress.
 
+import type {DesignReport} from "../../lib/analyses/designs/report.js";
 import type {DesignOptions} from "../../lib/analyses/offers/options.js";
 import type {DesignOffer} from "../../lib/analyses/search/offers.js";
-import type {DesignReport} from "../../lib/analyses/search/report.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {el} from "../dom.js";
 import {getScenarioStore, isCurrentScenario} from "../page-scenario.js";

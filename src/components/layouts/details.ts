@@ -2,19 +2,19 @@
 // figures of every layout.
 
 import {groups} from "d3-array";
-import type {FailureScope} from "../../lib/analyses/failure/losses.js";
-import {countMaxClustersDown, findLargestBlastRadius} from "../../lib/analyses/failure/messages.js";
 import {
   buildLayoutCostTable,
   getLayoutNameAndDescription,
   roundLayoutCostColumn
-} from "../../lib/analyses/layout/compare.js";
-import {explainPlanValueInAnyLayout} from "../../lib/analyses/layout/explain.js";
+} from "../../lib/analyses/designs/candidates/describe.js";
+import {explainPlanValueInAnyLayout} from "../../lib/analyses/designs/candidates/explain.js";
 import {
   type EvaluatedManagementLayout,
   planAllLayouts,
   planLayoutsWithVariants
-} from "../../lib/analyses/layout/layouts.js";
+} from "../../lib/analyses/designs/candidates/layouts.js";
+import type {FailureScope} from "../../lib/analyses/failure/losses.js";
+import {countMaxClustersDown, findLargestBlastRadius} from "../../lib/analyses/failure/messages.js";
 import type {ClusterLayoutComparison} from "../../lib/analyses/queries/layout-forecast.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
 import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";

@@ -1,12 +1,12 @@
 // Renders the failure analysis: the impact of a zone, management cluster or region failure, and what recovery requires.
 
+import {groupFailuresWithIdenticalImpact} from "../../lib/analyses/designs/candidates/describe.js";
 import {analyzeZoneClusterAndRegionOutages} from "../../lib/analyses/failure/failure.js";
 import {
   describeFailureTolerance,
   explainMissingNPlusOneRedundancy,
   type FailureAnalysisRow
 } from "../../lib/analyses/failure/messages.js";
-import {groupFailuresWithIdenticalImpact} from "../../lib/analyses/layout/compare.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {formatDuration, splitSentences} from "../../lib/common/text/format.js";
 import {dimElementWhenStale, el} from "../dom.js";

@@ -1,8 +1,8 @@
 // Renders the heading and the lead paragraph of the Layouts page.
 
+import {hasRequirements} from "../../lib/analyses/designs/assessment/requirements.js";
+import {describeLayout, describeWorstRegionFailure} from "../../lib/analyses/designs/candidates/describe.js";
 import {computeBlastRadiusPerFailureDomain} from "../../lib/analyses/failure/losses.js";
-import {describeLayout, describeWorstRegionFailure} from "../../lib/analyses/layout/compare.js";
-import {hasRequirements} from "../../lib/analyses/search/requirements.js";
 import {evaluateAsNumbers} from "../../lib/common/engine/value.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {isInfeasible} from "../../lib/notices/headline.js";

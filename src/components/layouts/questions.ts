@@ -1,6 +1,6 @@
 // Renders the requirement questions that determine the layout. Questions that cannot change the plan are collapsed.
 
-import type {LayoutQuestionnaire} from "../../lib/analyses/offers/layout-advice.js";
+import type {LayoutQuestionnaire} from "../../lib/analyses/designs/offers/layout-advice.js";
 import {type Currency, convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {formatTruncatedList} from "../../lib/common/text/message-template.js";
 import {insertNonBreakingCharacters} from "../../lib/common/text/unbroken.js";

@@ -2,7 +2,7 @@
 
 import {formatComparisonQuery, parseComparisonQuery} from "../../lib/analyses/compare/link.js";
 import {getScenarioKey} from "../../lib/analyses/compare/options.js";
-import {applyChanges} from "../../lib/analyses/search/assess.js";
+import {applyChanges} from "../../lib/analyses/designs/assessment/assess.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {getTodayIsoDate} from "../state/today.js";

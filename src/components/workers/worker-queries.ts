@@ -1,5 +1,6 @@
 // Sends web workers the queries that need many plans: forecasts, layout comparisons and simulations.
 
+import type {SearchOptions} from "../../lib/analyses/designs/search.js";
 import type {DesignCost} from "../../lib/analyses/offers/price-change.js";
 import type {
   PlannerQuery,
@@ -7,7 +8,6 @@ import type {
   PlannerQueryName,
   PlannerQueryResults
 } from "../../lib/analyses/queries/protocol.js";
-import type {SearchOptions} from "../../lib/analyses/search/search.js";
 import {type ScenarioInput, scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import {resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
 import type {SliderRange} from "../../lib/inputs/scenario/slider-range.js";

@@ -1,11 +1,11 @@
 // Formats the ranked designs and the ways to save as a terminal report, JSON or CSV.
 
-import {describeDesignVerdict} from "../analyses/search/assess.js";
-import {describeBudgetCoverage} from "../analyses/search/budget.js";
-import type {DesignReport} from "../analyses/search/report.js";
-import {formatMinutes, type RequirementMiss} from "../analyses/search/requirements.js";
-import type {Saving} from "../analyses/search/savings.js";
-import type {RankedDesign} from "../analyses/search/search.js";
+import {describeDesignVerdict} from "../analyses/designs/assessment/assess.js";
+import {describeBudgetCoverage} from "../analyses/designs/assessment/budget.js";
+import {formatMinutes, type RequirementMiss} from "../analyses/designs/assessment/requirements.js";
+import type {Saving} from "../analyses/designs/offers/savings.js";
+import type {DesignReport} from "../analyses/designs/report.js";
+import type {RankedDesign} from "../analyses/designs/search.js";
 import {type Currency, convertDollarAmountsInText, formatUsdInCurrency} from "../common/text/currency.js";
 import {formatCsv, formatList, formatPercent, joinParagraphs, lowerFirst} from "../common/text/format.js";
 import {formatBulletList, formatTerminalTable, formatTitledSection, wrapText} from "../common/text/terminal.js";

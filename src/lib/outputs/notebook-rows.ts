@@ -3,9 +3,9 @@
 import type {BomLine} from "../analyses/bom/bom.js";
 import {buildBom, getBomTierName} from "../analyses/bom/bom.js";
 import {sumBomLines} from "../analyses/bom/groups.js";
+import {describeDesignVerdict} from "../analyses/designs/assessment/assess.js";
+import type {RankedDesign} from "../analyses/designs/search.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
-import {describeDesignVerdict} from "../analyses/search/assess.js";
-import type {RankedDesign} from "../analyses/search/search.js";
 import type {Currency} from "../common/text/currency.js";
 import {getDisplayCurrency} from "../common/text/currency.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";

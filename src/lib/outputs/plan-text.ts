@@ -14,14 +14,14 @@ import {
 import {describeTiersOmittedByInstaller} from "../analyses/bom/installer-support.js";
 import {describeEtcdDiskTargets, describePrerequisites} from "../analyses/bom/prerequisites.js";
 import {isHardwarePurchase, listPurchases} from "../analyses/bom/purchases.js";
+import {findForecastMisses, findRequirementMisses} from "../analyses/designs/assessment/requirements.js";
+import {offerCanary, offerOtherMetricsStore} from "../analyses/designs/offers/components.js";
+import {describeNkpClusterGuidance} from "../analyses/designs/offers/nkp-guidance.js";
 import {forecastRemainingCapacity} from "../analyses/growth/capacity-table.js";
 import {buildForecastHeadline, describeFleetGrowth} from "../analyses/growth/headline.js";
 import {findExtraHostPurchase} from "../analyses/growth/money.js";
 import {getOrder} from "../analyses/growth/orders/schedule.js";
 import {formatPoolCapacity, getPoolKey, listPoolRows, type NodeUtilization} from "../analyses/hardware/pool-rows.js";
-import {offerCanary, offerOtherMetricsStore} from "../analyses/offers/components.js";
-import {describeNkpClusterGuidance} from "../analyses/offers/nkp-guidance.js";
-import {findForecastMisses, findRequirementMisses} from "../analyses/search/requirements.js";
 import {type Currency, convertDollarAmountsInText, formatCurrencyAmount} from "../common/text/currency.js";
 import {
   formatCount,

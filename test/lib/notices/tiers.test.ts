@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {offerBomTiers} from "../../../src/lib/analyses/offers/components.js";
+import {offerBomTiers} from "../../../src/lib/analyses/designs/offers/components.js";
 import {countManageableClusters} from "../../../src/lib/model/plan/capacity.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
 import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../../../src/lib/notices/tier-quote.js";

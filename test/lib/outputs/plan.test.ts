@@ -8,7 +8,7 @@ import {catalog, pricedCatalog} from "../../support/library.js";
 import {schemaProblems} from "../../support/plan-schema.js";
 import {catalogs as books} from "../../support/priced.js";
 import {tries} from "../../support/tries.js";
-import {multiRegionScenario} from "../analyses/layout/fleets.js";
+import {multiRegionScenario} from "../analyses/designs/fleets.js";
 
 describe("plan JSON file", () => {
   test("includes the P10, P50 and P90 cost only if they are provided", async () => {

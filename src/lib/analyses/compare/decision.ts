@@ -6,10 +6,10 @@ import {lowerFirst} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {addMonths, formatForecastDate} from "../../model/base/forecast-dates.js";
+import {automaticPlacement} from "../designs/assessment/trade-offs.js";
+import {priceOffer} from "../designs/offers/offer.js";
 import {buildActionPlan} from "../growth/actions.js";
 import type {GrowthForecast} from "../growth/forecast.js";
-import {priceOffer} from "../offers/offer.js";
-import {automaticPlacement} from "../search/trade-offs.js";
 
 /** States what the memo's readers are asked to approve: the design and its hardware, or only what is added to theirs. */
 export function describeRequestedDecision(forecast: GrowthForecast, lacksFailover: boolean): string {

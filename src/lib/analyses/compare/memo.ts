@@ -23,6 +23,8 @@ import {describeInfeasibility, describeManagementClusters} from "../../notices/h
 import {listNotices} from "../../notices/plan-notices.js";
 import {noticeCodesDuplicatingForecastActions} from "../../notices/sizing-notices.js";
 import {describeInfeasibilityOrExceededLimit} from "../../notices/summary.js";
+import {findForecastMisses} from "../designs/assessment/requirements.js";
+import {explainWhyLayoutIsRuledOut} from "../designs/candidates/layouts.js";
 import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
 import {type FailureScope, failureScopes} from "../failure/losses.js";
 import {
@@ -36,8 +38,6 @@ import {
 import {buildActionPlan, formatActionWithDeadlineAndReason} from "../growth/actions.js";
 import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
 import {type ForecastCostTotals, formatTcoLabel} from "../growth/money.js";
-import {explainWhyLayoutIsRuledOut} from "../layout/layouts.js";
-import {findForecastMisses} from "../search/requirements.js";
 import {type FormattedScenarioSettingGroup, listScenarioSettingsForPrintout} from "./assumptions.js";
 import {describePriceSource, findPriceBookMismatchWarning, type NamedPlanToCompare} from "./compare.js";
 import {describeRequestedDecision, type FailoverOffer, offerFailover} from "./decision.js";

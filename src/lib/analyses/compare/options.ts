@@ -16,7 +16,7 @@ import {formatScenarioQuery} from "../../inputs/scenario/link.js";
 import {initialExampleScenario} from "../../inputs/scenario/scale-tiers.js";
 import {withExplicitStartDate} from "../../model/fleet/projection.js";
 import type {Plan} from "../../model/plan/plan.js";
-import {getLayoutNameAndDescription} from "../layout/compare.js";
+import {getLayoutNameAndDescription} from "../designs/candidates/describe.js";
 import {formatSettingValue} from "./assumptions.js";
 import {MAX_COMPARED_SCENARIOS} from "./comparison.js";
 

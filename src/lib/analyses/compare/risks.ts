@@ -11,9 +11,9 @@ import {isWorkable} from "../../model/evaluation/violations.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {listEstimatedCostLines} from "../../notices/cost-notices.js";
 import {listNotices, listWarnings} from "../../notices/plan-notices.js";
+import {explainWhyLayoutIsRuledOut} from "../designs/candidates/layouts.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import {describeMigrations} from "../growth/migrations.js";
-import {explainWhyLayoutIsRuledOut} from "../layout/layouts.js";
 
 /** An assumption of the plan that may turn out to be wrong. */
 interface Assumption {

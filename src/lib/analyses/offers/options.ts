@@ -11,14 +11,19 @@ import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
 import {commitmentTermMonths} from "../../model/cost/cost.js";
 import {plan} from "../../model/plan/plan.js";
+import {
+  applyChanges,
+  assessDesign,
+  type DesignAssessment,
+  describeDesignVerdict
+} from "../designs/assessment/assess.js";
+import {findSurvivalObstacle} from "../designs/assessment/survival.js";
+import {automaticPlacement} from "../designs/assessment/trade-offs.js";
+import {getLayoutNameAndDescription} from "../designs/candidates/describe.js";
+import {type DesignSearchResult, searchDesignsInSteps} from "../designs/search.js";
+import {runPart, runSteps, type Steps} from "../designs/steps.js";
 import {type LargestFailures, summarizeLargestFailures} from "../failure/largest.js";
-import {getLayoutNameAndDescription} from "../layout/compare.js";
-import {applyChanges, assessDesign, type DesignAssessment, describeDesignVerdict} from "../search/assess.js";
-import {type DesignSearchResult, searchDesignsInSteps} from "../search/search.js";
 import {usesRecommendedServer} from "../search/servers.js";
-import {runPart, runSteps, type Steps} from "../search/steps.js";
-import {findSurvivalObstacle} from "../search/survival.js";
-import {automaticPlacement} from "../search/trade-offs.js";
 
 /** Why a design is presented. A design that is in the list only because it is the plan on screen has no role. */
 export type DesignRole = "lowest-cost" | "recommended" | "survives-region";

@@ -6,7 +6,7 @@ import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {formatTcoLabel} from "../../model/cost/cost.js";
-import type {DesignAssessment} from "../search/assess.js";
+import type {DesignAssessment} from "../designs/assessment/assess.js";
 
 export type DesignCost = Pick<DesignAssessment, "upfront" | "monthly" | "tco" | "months">;
 

@@ -1,8 +1,8 @@
 // Prices one row of the provider comparison.
 
+import {assessForecast, type DesignAssessment} from "../designs/assessment/assess.js";
 import {type CostForecast, forecastAnnualCosts} from "../growth/annual-cost.js";
 import type {GrowthForecast} from "../growth/forecast.js";
-import {assessForecast, type DesignAssessment} from "../search/assess.js";
 
 /** The assessment of a scenario, with its TCO broken down for the chart. */
 export interface HostingCost extends CostForecast {

@@ -11,14 +11,14 @@ import {completeScenario} from "../../inputs/scenario/scenario.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {projectFleetAtMonth, resolveForecastInputs, withFleetSize} from "../../model/fleet/projection.js";
 import {plan} from "../../model/plan/plan.js";
-import {type LargestFailures, summarizeLargestFailures} from "../failure/largest.js";
-import {getLayoutNameAndDescription} from "../layout/compare.js";
+import {applyChanges, assessDesign, type DesignAssessment} from "../designs/assessment/assess.js";
+import {getLayoutNameAndDescription} from "../designs/candidates/describe.js";
 import {
   type EvaluatedManagementLayout,
   explainWhyLayoutIsRuledOut,
   planLayoutsWithVariants
-} from "../layout/layouts.js";
-import {applyChanges, assessDesign, type DesignAssessment} from "../search/assess.js";
+} from "../designs/candidates/layouts.js";
+import {type LargestFailures, summarizeLargestFailures} from "../failure/largest.js";
 import {sampleFleet} from "../search/screen.js";
 
 /** The cost and blast radius of one management cluster layout, such as one per region, for comparison with others. */

@@ -3,6 +3,7 @@
 import {getPlanHardwareTotals} from "../../model/plan/plan.js";
 import type {Plan} from "../../model/plan/values.js";
 import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
+import {findForecastMisses, type RequirementMiss} from "../designs/assessment/requirements.js";
 import {type ActionPlanStep, buildActionPlan} from "../growth/actions.js";
 import {forecastRemainingCapacity, type RemainingCapacityForecast} from "../growth/capacity-table.js";
 import {describeEtcdQuotaAlarm} from "../growth/etcd-quota.js";
@@ -18,7 +19,6 @@ import {
   findRestOfFirstOrder,
   type HardwareToReserveNow
 } from "../growth/reserve.js";
-import {findForecastMisses, type RequirementMiss} from "../search/requirements.js";
 
 /** The capacity, cost and action plan that the Overview page shows. */
 export interface OverviewPageGrowthForecast extends Pick<RemainingCapacityForecast, "enough" | "months" | "shortages"> {

@@ -4,7 +4,7 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {hasOwnedPools} from "../../model/plan/existing-design.js";
 import {plan} from "../../model/plan/plan.js";
-import {type Offer, priceOffer} from "../offers/offer.js";
+import {type Offer, priceOffer} from "../designs/offers/offer.js";
 import {parseSimulationUrlQuery} from "../risk/link.js";
 import {type LoadRanges, simulateManagementClusterRanges, simulateWorkloadClusterRanges} from "../risk/load-ranges.js";
 import {type PoolSimulation, simulatePoolLoads, sizeForP90} from "../risk/pool-p90.js";

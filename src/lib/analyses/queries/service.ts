@@ -10,9 +10,9 @@ import {completeScenario, resolvePriceBookIds} from "../../inputs/scenario/scena
 import {withDate} from "../../model/fleet/calendar.js";
 import {findManagementClusterCountBreakpoints} from "../../model/plan/design-zones.js";
 import {plan} from "../../model/plan/plan.js";
+import type {DesignSearchResult} from "../designs/search.js";
+import {type ProgressListener, runStepsAsync} from "../designs/steps.js";
 import {forecastGrowth} from "../growth/forecast.js";
-import type {DesignSearchResult} from "../search/search.js";
-import {type ProgressListener, runStepsAsync} from "../search/steps.js";
 import {planFleetSizesForScaleMap} from "../sweep/fleet-summary.js";
 import type {PlannerQuery, PlannerQueryInputs, PlannerQueryName, PlannerQueryResults} from "./protocol.js";
 import type {CachedMonteCarloRun} from "./simulation.js";
@@ -78,11 +78,14 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
     if (query.type === "layouts")
       return (await import("./layout-forecast.js")).compareClusterLayoutsOverForecast(input, catalog, query.today);
     if (query.type === "assessment")
-      return (await import("../search/assess.js")).assessDesign(input, catalog, query.today);
+      return (await import("../designs/assessment/assess.js")).assessDesign(input, catalog, query.today);
     if (query.type === "budgetClusters")
-      return (await import("../search/budget.js")).countClustersWithinBudget(completeScenario(input, catalog), catalog);
+      return (await import("../designs/assessment/budget.js")).countClustersWithinBudget(
+        completeScenario(input, catalog),
+        catalog
+      );
     if (query.type === "designs") {
-      const steps = (await import("../search/report.js")).buildDesignReportInSteps(input, catalog, query.today, query);
+      const steps = (await import("../designs/report.js")).buildDesignReportInSteps(input, catalog, query.today, query);
       const report = await runStepsAsync(steps, onProgress);
       if (query.skipsTradeOffs) lastSearch = {key: JSON.stringify([setting, query.today]), result: report};
       return report;
@@ -102,19 +105,19 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
       return runStepsAsync(steps, onProgress);
     }
     if (query.type === "questions")
-      return (await import("../offers/layout-advice.js")).answerLayoutQuestions(input, catalog, query.today);
+      return (await import("../designs/offers/layout-advice.js")).answerLayoutQuestions(input, catalog, query.today);
     if (query.type === "tiers")
-      return (await import("../offers/components.js")).offerBomTiers(input, catalog, query.today);
+      return (await import("../designs/offers/components.js")).offerBomTiers(input, catalog, query.today);
     if (query.type === "canary")
-      return (await import("../offers/components.js")).offerCanary(input, catalog, query.today);
+      return (await import("../designs/offers/components.js")).offerCanary(input, catalog, query.today);
     if (query.type === "nkpGuidance")
-      return (await import("../offers/nkp-guidance.js")).describeNkpClusterGuidance(
+      return (await import("../designs/offers/nkp-guidance.js")).describeNkpClusterGuidance(
         plan(input, catalog),
         catalog,
         query.today
       );
     if (query.type === "metricsStore")
-      return (await import("../offers/components.js")).offerOtherMetricsStore(input, catalog, query.today);
+      return (await import("../designs/offers/components.js")).offerOtherMetricsStore(input, catalog, query.today);
     const forecast = getForecaster(catalog)(input, query.today);
     if (query.type === "budget")
       return (await import("../risk/budget.js")).simulateP90BudgetFromUrlQuery(forecast, uncertainty);

@@ -8,9 +8,9 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {usesNewOnPremServers} from "../../inputs/scenario/scenario.js";
 import {formatTcoLabel} from "../../model/cost/cost.js";
-import type {DesignAssessment} from "./assess.js";
-import {type DesignSearchResult, screenForCheaperDesign, searchDesignsInSteps} from "./search.js";
-import type {Steps} from "./steps.js";
+import type {DesignAssessment} from "../designs/assessment/assess.js";
+import {type DesignSearchResult, screenForCheaperDesign, searchDesignsInSteps} from "../designs/search.js";
+import type {Steps} from "../designs/steps.js";
 
 /** A change of design, priced against the current plan. */
 export interface DesignOffer {

@@ -14,10 +14,10 @@ import {
 } from "../../model/fleet/projection.js";
 import {outgrowsServers} from "../../model/plan/periods.js";
 import {getServerModel, type Plan, plan} from "../../model/plan/plan.js";
+import {explainRejection, findDrawback, getKeptReserve} from "../designs/assessment/assess.js";
+import {findRequirementMisses, type RequirementMiss} from "../designs/assessment/requirements.js";
+import {describeTradeOff} from "../designs/assessment/trade-offs.js";
 import {countLargestShare, findSlowestRecovery} from "../failure/resilience.js";
-import {explainRejection, findDrawback, getKeptReserve} from "./assess.js";
-import {findRequirementMisses, type RequirementMiss} from "./requirements.js";
-import {describeTradeOff} from "./trade-offs.js";
 
 /** A scenario with the months of its forecast at which candidates are sampled. */
 export interface SampledFleet {

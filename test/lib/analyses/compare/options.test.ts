@@ -8,7 +8,7 @@ import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js"
 import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {catalog} from "../../../support/library.js";
-import {numberedRegions} from "../layout/fleets.js";
+import {numberedRegions} from "../designs/fleets.js";
 
 const today = "2026-11-22";
 const baseline = {clusters: 350};

@@ -17,7 +17,7 @@ import {estimateCreationAndUpgradeTimes} from "../../../../src/lib/model/rollout
 import {catalog, pricedCatalog} from "../../../support/library.js";
 import {aws} from "../../../support/priced.js";
 import {tries} from "../../../support/tries.js";
-import {multiRegionScenario, numberedRegions} from "../layout/fleets.js";
+import {multiRegionScenario, numberedRegions} from "../designs/fleets.js";
 
 /** The fleet from defects A7 and A9: two equal regions with the same prices. */
 const twoRegions: ScenarioInput = {

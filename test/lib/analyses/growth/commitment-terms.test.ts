@@ -2,10 +2,10 @@
 
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
+import {findWaysToSave} from "../../../../src/lib/analyses/designs/offers/savings.js";
+import {runSteps} from "../../../../src/lib/analyses/designs/steps.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {buildCostSummaryRows} from "../../../../src/lib/analyses/growth/money.js";
-import {findWaysToSave} from "../../../../src/lib/analyses/search/savings.js";
-import {runSteps} from "../../../../src/lib/analyses/search/steps.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {commandOutput} from "../../../support/cli-files.js";
 import {catalogs} from "../../../support/priced.js";

@@ -3,10 +3,10 @@
 import {describe, expect, test} from "vitest";
 import {listNetworkRows} from "../../../../src/lib/analyses/bom/network.js";
 import {listStorageRows} from "../../../../src/lib/analyses/bom/storage.js";
+import {listRegionPairRtts} from "../../../../src/lib/analyses/designs/candidates/latency.js";
+import {answerLayoutQuestions} from "../../../../src/lib/analyses/designs/offers/layout-advice.js";
+import {buildDesignReport} from "../../../../src/lib/analyses/designs/report.js";
 import {analyzeZoneClusterAndRegionOutages} from "../../../../src/lib/analyses/failure/failure.js";
-import {listRegionPairRtts} from "../../../../src/lib/analyses/layout/latency.js";
-import {answerLayoutQuestions} from "../../../../src/lib/analyses/offers/layout-advice.js";
-import {buildDesignReport} from "../../../../src/lib/analyses/search/report.js";
 import {listUntestedScaleWarnings, sizeWorkloadCluster} from "../../../../src/lib/analyses/workload/workload.js";
 import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
 import type {Catalog} from "../../../../src/lib/inputs/catalog/tables.js";

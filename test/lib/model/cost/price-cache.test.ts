@@ -5,7 +5,7 @@ import {type IdenticalVmGroup, packVmsCached} from "../../../../src/lib/model/no
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {plan as planWithLibrary} from "../../../../src/library.js";
 import {pricedCatalog} from "../../../support/library.js";
-import {numberedRegions} from "../../analyses/layout/fleets.js";
+import {numberedRegions} from "../../analyses/designs/fleets.js";
 
 const onprem = await pricedCatalog("onprem");
 

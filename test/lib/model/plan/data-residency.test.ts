@@ -1,8 +1,8 @@
 import {describe, expect, test} from "vitest";
 import {buildDecisionMemo, summarizeSelectedPlan} from "../../../../src/lib/analyses/compare/memo.js";
+import {describeWorstRegionFailure} from "../../../../src/lib/analyses/designs/candidates/describe.js";
+import {explainWhyLayoutIsRuledOut, planAllLayouts} from "../../../../src/lib/analyses/designs/candidates/layouts.js";
 import {computeBlastRadiusPerFailureDomain} from "../../../../src/lib/analyses/failure/losses.js";
-import {describeWorstRegionFailure} from "../../../../src/lib/analyses/layout/compare.js";
-import {explainWhyLayoutIsRuledOut, planAllLayouts} from "../../../../src/lib/analyses/layout/layouts.js";
 import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";

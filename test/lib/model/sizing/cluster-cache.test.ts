@@ -5,7 +5,7 @@ import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js"
 import {getPlanner} from "../../../../src/lib/model/base/planner.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {catalog} from "../../../support/library.js";
-import {numberedRegions} from "../../analyses/layout/fleets.js";
+import {numberedRegions} from "../../analyses/designs/fleets.js";
 
 /**
  * Fleets that differ in size, scale tier, regions and layout, but mostly put 200 clusters on each management cluster.

@@ -1,0 +1,213 @@
+// Checks a plan, or every month of a forecast, against the scenario's requirements.
+
+import {greatest, sort} from "d3-array";
+import type {LowPlanHigh} from "../../../common/engine/estimates.js";
+import {formatCount, formatNumber, formatUsd} from "../../../common/text/format.js";
+import {formatMessage} from "../../../inputs/catalog/messages.js";
+import type {Catalog} from "../../../inputs/catalog/tables.js";
+import type {Scenario} from "../../../inputs/scenario/fields.js";
+import {formatForecastDate} from "../../../model/base/forecast-dates.js";
+import type {Plan} from "../../../model/plan/plan.js";
+import {countLargestShare, findSlowestRecovery} from "../../failure/resilience.js";
+import type {GrowthForecast} from "../../growth/forecast.js";
+import type {GrowthForecastMonth} from "../../growth/forecast-month.js";
+import {findLastCoveredMonth} from "../../growth/orders/schedule.js";
+import {findSurvivalObstacle, survivedFailureLabels} from "./survival.js";
+
+/** The scenario fields that state a requirement, in display order. */
+export const requirementIds = ["survive", "rtoMinutes", "maxBlastRadius", "budget"] as const;
+export type RequirementId = (typeof requirementIds)[number];
+type NumericRequirementId = Exclude<RequirementId, "survive">;
+
+/** A plan to check. A month of a forecast also has its date, and a cost that includes hardware bought earlier. */
+export interface CheckedMonth {
+  readonly plan: Plan;
+  readonly fleet?: {readonly month: number; readonly date: string};
+  readonly cost?: LowPlanHigh | undefined;
+}
+
+/** A requirement that a design misses in at least one month. */
+export interface RequirementMiss {
+  readonly requirement: RequirementId;
+  /** The first month that misses the requirement, where 0 is today's fleet. */
+  readonly month: number;
+  /** The ISO date of that month, or `null` if only today's plan was checked. */
+  readonly date: string | null;
+  /** The lowest value of the requirement that every month meets, in its own unit. It is `null` if no number helps. */
+  readonly needed: number | null;
+  /** A sentence with the size and date of the miss. */
+  readonly message: string;
+  /** A phrase for a table cell, such as "Misses the RTO from January 2028". */
+  readonly summary: string;
+}
+
+interface Measure {
+  /** Returns the lowest value of the requirement that a month meets. */
+  readonly measure: (month: CheckedMonth, index: number, catalog: Catalog) => number;
+  readonly format: (value: number) => string;
+  /** Formats how far a month is from the target. */
+  readonly formatExcess: (value: number, target: number, plan: Plan) => string;
+}
+
+/** Formats an RTO in whole minutes, so that it can be compared with the requirement at a glance. */
+export const formatMinutes = (minutes: number): string => `${formatNumber(Math.round(minutes))} min`;
+
+/** Returns the most workload clusters that one management cluster may have under a blast radius limit in percent. */
+const countAllowedClusters = (percent: number, {scenario}: Plan): number =>
+  Math.ceil((percent * scenario.clusters) / 100 - 1e-9);
+
+export const meetsBlastRadius = (plan: Plan, percent: number): boolean =>
+  countLargestShare(plan) <= countAllowedClusters(percent, plan);
+
+const measures: Readonly<Record<NumericRequirementId, Measure>> = {
+  rtoMinutes: {
+    measure: ({plan}, _, catalog) => findSlowestRecovery(plan, catalog).minutes,
+    format: formatMinutes,
+    formatExcess: (minutes, target) => (minutes - target < 0.5 ? "less than 1 min" : formatMinutes(minutes - target))
+  },
+  maxBlastRadius: {
+    measure: ({plan}) => (100 * countLargestShare(plan)) / plan.scenario.clusters,
+    format: (percent) => `${formatNumber(percent)}%`,
+    formatExcess: (_, target, plan) =>
+      formatCount(countLargestShare(plan) - countAllowedClusters(target, plan), "clusters")
+  },
+  budget: {
+    measure: (month, index) => getBudgetedUsd(month, index),
+    format: formatUsd,
+    formatExcess: (usd, target) => formatUsd(Math.max(1, usd - target))
+  }
+};
+
+/** Returns a month's amortized cost. Today's is at least the plan's headline figure, which assumes a full bucket. */
+export function getBudgetedUsd({plan, cost}: CheckedMonth, index: number): number {
+  const planned = plan.cost?.month.plan ?? 0;
+  return index ? (cost?.plan ?? planned) : Math.max(planned, cost?.plan ?? 0);
+}
+
+/** Formats the value of a numeric requirement with its unit, such as "60 min", "25%" or "$6,000". */
+export const formatRequirementValue = (id: NumericRequirementId, value: number): string => measures[id].format(value);
+
+export const hasRequirements = (scenario: Pick<Scenario, RequirementId>): boolean =>
+  requirementIds.some((id) => scenario[id] !== "none");
+
+/** Lists today's plan and the peak of each period. A design that passes them passes every month. */
+export function listPeaks(forecast: GrowthForecast): CheckedMonth[] {
+  const {current, periods, months} = forecast;
+  const peaks = periods.map((period) => ({
+    plan: period.plan,
+    fleet: findLastCoveredMonth(forecast, period.start).fleet,
+    cost: greatest(
+      months.filter((month) => month.period === period),
+      ({cost}) => cost?.plan ?? 0
+    )?.cost
+  }));
+  const {fleet, cost} = months[0] as GrowthForecastMonth;
+  return [{plan: current, fleet, cost}, ...peaks];
+}
+
+/** Lists the requirements that a forecast misses, each with its exact month. */
+export function findForecastMisses(forecast: GrowthForecast): RequirementMiss[] {
+  const {months, catalog} = forecast;
+  const peaks = listPeaks(forecast);
+  const misses = findRequirementMisses(peaks, catalog);
+  if (misses.every(({month}) => month === 0)) return misses;
+
+  const everyMonth = [
+    ...peaks.map((peak, index) => (index ? {...peak, cost: months[peak.fleet?.month ?? 0]?.cost} : peak)),
+    ...months.slice(1)
+  ];
+  return findRequirementMisses(
+    sort(everyMonth, ({fleet}) => fleet?.month),
+    catalog
+  );
+}
+
+/** Lists the requirements that any of the months misses. Pass one month to check only today's plan. */
+export function findRequirementMisses(months: readonly CheckedMonth[], catalog: Catalog): RequirementMiss[] {
+  const scenario = months[0]?.plan.scenario;
+  if (!scenario) return [];
+
+  return requirementIds.flatMap((id) => {
+    if (id === "survive") return (scenario.survive !== "none" && checkSurvival(months, catalog)) || [];
+
+    const target = scenario[id];
+    if (target === "none") return [];
+    return (
+      checkNumber(id, target, months, catalog) ?? (id === "budget" ? checkPrices(months, catalog) : undefined) ?? []
+    );
+  });
+}
+
+/** Formats a month's date for a message. Today's fleet has none. */
+export const formatLaterDate = ({fleet}: CheckedMonth, index: number): string =>
+  index > 0 && fleet?.month ? formatForecastDate(fleet.date) : "";
+
+function checkSurvival(months: readonly CheckedMonth[], catalog: Catalog): RequirementMiss | undefined {
+  for (const [index, month] of months.entries()) {
+    const reason = findSurvivalObstacle(month.plan, catalog);
+    if (!reason) continue;
+
+    const params = {failure: survivedFailureLabels[month.plan.scenario.survive], date: formatLaterDate(month, index)};
+    return {
+      requirement: "survive",
+      month: month.fleet?.month ?? 0,
+      date: month.fleet?.date ?? null,
+      needed: null,
+      message: `${formatMessage(catalog, "requirement-miss/survive", {...params, reason})}.`,
+      summary: formatMessage(catalog, "requirement-miss/survive", params)
+    };
+  }
+  return undefined;
+}
+
+function checkNumber(
+  id: NumericRequirementId,
+  target: number,
+  months: readonly CheckedMonth[],
+  catalog: Catalog
+): RequirementMiss | undefined {
+  const {measure, format, formatExcess} = measures[id];
+  const missed = months.flatMap((month, index) => {
+    const value = measure(month, index, catalog);
+    const isMissed = id === "maxBlastRadius" ? !meetsBlastRadius(month.plan, target) : value > target;
+    return isMissed ? {month, index, value} : [];
+  });
+
+  const [first] = missed;
+  const worst = greatest(missed, ({value}) => value);
+  if (!first || !worst) return undefined;
+
+  const size = formatExcess(first.value, target, first.month.plan);
+  const worstSize = formatExcess(worst.value, target, worst.month.plan);
+  const params = {
+    size,
+    date: formatLaterDate(first.month, first.index),
+    // A share does not grow with the fleet, so its worst month is only a matter of rounding.
+    worstSize: worstSize !== size && (id !== "maxBlastRadius" || first.index > 0) && worstSize,
+    worstDate: formatLaterDate(worst.month, worst.index)
+  };
+  const describe = (variant: string, shownTarget?: string) => {
+    const subject = formatMessage(catalog, `requirement/${id}`, {target: shownTarget});
+    return formatMessage(catalog, `requirement-miss/${variant}`, {...params, subject});
+  };
+
+  return {
+    requirement: id,
+    month: first.month.fleet?.month ?? 0,
+    date: first.month.fleet?.date ?? null,
+    needed: Math.ceil(worst.value),
+    message: `${describe(params.date ? "later" : "today", format(target))}.`,
+    summary: describe("brief")
+  };
+}
+
+/** Reports a budget as missed if some of the hardware has no price, because the cost is then only a minimum. */
+function checkPrices(months: readonly CheckedMonth[], catalog: Catalog): RequirementMiss | undefined {
+  const index = months.findIndex(({plan}) => plan.cost?.unpriced.length);
+  const month = months[index];
+  if (!month) return undefined;
+
+  const summary = formatMessage(catalog, "requirement-miss/unpriced", {date: formatLaterDate(month, index)});
+  const date = month.fleet?.date ?? null;
+  return {requirement: "budget", month: month.fleet?.month ?? 0, date, needed: null, message: `${summary}.`, summary};
+}

@@ -1,0 +1,167 @@
+// Prepares the layout comparison for display: descriptions and a table of cost differences.
+
+import {group, groups, sort} from "d3-array";
+import {exactCostSumFormula} from "../../../common/engine/common-formulas.js";
+import {evaluateAsNumbers, figure, labelValueWithPlanSection} from "../../../common/engine/value.js";
+import type {Currency} from "../../../common/text/currency.js";
+import {formatList, upperFirst} from "../../../common/text/format.js";
+import {formatMessage} from "../../../inputs/catalog/messages.js";
+import type {Catalog} from "../../../inputs/catalog/tables.js";
+import {formatFleetProviders, isHybridFleet, usesHybridHub} from "../../../inputs/scenario/region-providers.js";
+import {roundPreservingTotal} from "../../../model/cost/cost.js";
+import {getCostBreakdownEntryLabel} from "../../../model/cost/pricing.js";
+import type {Plan, TraceablePlan} from "../../../model/plan/plan.js";
+import {describeManagementClusters, prependInfeasibilityReason} from "../../../notices/headline.js";
+import type {FailureAnalysisRow} from "../../failure/messages.js";
+import {describeAffectedClusters, type FailureBlastRadius, findLargestBlastRadius} from "../../failure/messages.js";
+import type {EvaluatedManagementLayout} from "./layouts.js";
+
+/** Describes the blast radius of the worst region failure. If the plan is infeasible, the text first says why. */
+export function describeWorstRegionFailure(
+  plan: Plan,
+  losses: readonly FailureBlastRadius[],
+  catalog: Catalog
+): string {
+  const worst = findLargestBlastRadius(losses, "region");
+  const region = plan.scenario.regions.length > 1 ? worst.id : "the region";
+  return prependInfeasibilityReason(
+    plan,
+    describeAffectedClusters(countAffectedClusters(worst), region, catalog),
+    catalog
+  );
+}
+
+/** Formats a one-line summary of a plan's layout, such as "Regional layout: 6 management clusters in 3 regions". */
+export function describeLayout(plan: Plan, catalog: Catalog): string {
+  return `${getLayoutNameAndDescription(plan, catalog).name} layout: ${describeManagementClusters(plan, catalog)}`;
+}
+
+const countAffectedClusters = ({down, unmanaged}: FailureBlastRadius) => ({
+  down: down.clusters,
+  unmanaged: unmanaged.clusters
+});
+
+/** The name and description that users see for a management cluster layout. */
+export interface LayoutNameAndDescription {
+  /** The layout's name, such as "Regional". */
+  readonly name: string;
+  /** A short description of the layout's management clusters. */
+  readonly description: string;
+}
+
+/** Returns the name of a plan's layout, such as "Regional", and a short description of its management clusters. */
+export function getLayoutNameAndDescription({management, scenario}: Plan, catalog: Catalog): LayoutNameAndDescription {
+  const {layout, clusters, regions, environments = []} = management;
+  const isEvenlySpread = new Set(regions.map(({managementClusters}) => managementClusters)).size === 1;
+  const params = {
+    count: clusters,
+    home: regions[0]?.name,
+    providers: formatFleetProviders(scenario),
+    each: isEvenlySpread && clusters / regions.length,
+    regions: regions.filter(({managementClusters}) => managementClusters).length,
+    hasOthers: regions.length > 1,
+    hasRemoteRegions: regions.some(({managementClusters}) => !managementClusters),
+    isApart: regions.filter(({managementClusters}) => managementClusters).length > 1
+  };
+
+  const unscaledId = clusters > 1 ? "environments" : "single";
+  const isUnscaled = clusters === Math.max(1, environments.length) && layout !== "sharded";
+  const hybridId = usesHybridHub(scenario) ? "hub" : isHybridFleet(scenario) && isUnscaled && "providers";
+  const id = hybridId || (isUnscaled ? unscaledId : layout);
+  return {
+    name: formatMessage(catalog, `layout-name/${id}`, params),
+    description: formatMessage(catalog, `layout-what/${id}`, params)
+  };
+}
+
+/** Breaks the amortized monthly cost down by node role, such as etcd, and by kind of network traffic. */
+export function breakDownCost({cost}: TraceablePlan, catalog: Catalog) {
+  const roles = (cost?.byRole ?? []).filter(({id}) => id !== "transfer");
+  const flows = groups(cost?.lines.filter(({kind}) => kind === "transfer") ?? [], ({id}) => id.split("/")[1] ?? "");
+  return [
+    ...roles.map(({id, month}) => ({id, name: upperFirst(getCostBreakdownEntryLabel(id)), month: month.plan})),
+    ...flows.map(([id, lines]) => {
+      const name = formatMessage(catalog, `layout-cost/${id}`);
+      const months = lines.map(({region, month}) => labelValueWithPlanSection(region, month.plan));
+      return {id: `traffic-${id}`, name, month: figure(name, "USD/month", exactCostSumFormula, ...months)};
+    })
+  ];
+}
+
+/** One cost item in the layout comparison, with a table cell for each layout. */
+export interface LayoutCostRow {
+  readonly name: string;
+  /**
+   * One table cell per layout: the amortized monthly cost in USD, and the dotted path for looking up its calculation.
+   * `path` is "" if the layout lacks the cost or the row sums several costs.
+   */
+  readonly cells: readonly {readonly usd: number; readonly path: string}[];
+}
+
+/**
+ * Builds a table of monthly costs by layout. Each cost that differs between layouts has a row, and the last row sums
+ * the costs that are the same in all layouts.
+ */
+export function buildLayoutCostTable(options: readonly EvaluatedManagementLayout[], catalog: Catalog): LayoutCostRow[] {
+  const breakdowns = options.map(({id, plan}) => ({id, parts: evaluateAsNumbers(() => breakDownCost(plan, catalog))}));
+  const listed = sort(
+    breakdowns.flatMap(({parts}) => parts),
+    ({id}) => id.startsWith("traffic-")
+  );
+
+  const names = new Map(listed.map(({id, name}) => [id, name]));
+  const rows = Array.from(names, ([itemId, name]) => ({
+    name,
+    cells: breakdowns.map(({id, parts}) => {
+      const usd = parts.find((item) => item.id === itemId)?.month;
+      return {usd: usd ?? 0, path: usd === undefined ? "" : `layouts.${id}.costs.${itemId}.month`};
+    })
+  }));
+
+  const same = rows.filter(({cells}) => cells.every(({usd}) => usd === cells[0]?.usd));
+  const cells = breakdowns.map(() => ({
+    usd: exactCostSumFormula.apply(0, ...same.map(({cells}) => cells[0]?.usd ?? 0)),
+    path: ""
+  }));
+  return [
+    ...rows.filter((row) => !same.includes(row)),
+    ...(same.length ? [{name: formatMessage(catalog, "layout-cost/same"), cells}] : [])
+  ];
+}
+
+/**
+ * Converts one layout's costs from USD to whole units of `currency`, rounded so that they add up to the converted
+ * total.
+ */
+export function roundLayoutCostColumn(usd: readonly number[], totalUsd: number, {rate}: Currency): number[] {
+  // The last row is rounded by itself, so that the cost that all layouts share reads the same in each column.
+  const amounts = usd.map((amount) => amount * rate);
+  const last = Math.round(amounts.at(-1) ?? 0);
+  return [...roundPreservingTotal(amounts.slice(0, -1), Math.round(totalUsd * rate) - last), last];
+}
+
+/** Explains why the amortized monthly cost differs from the monthly payment. Returns "" if they are equal. */
+export function describeAmortizedVsPaidCost({cost}: Plan, catalog: Catalog): string {
+  const amortized = Math.round(cost?.month.plan ?? 0);
+  const paid = Math.round(cost?.eachMonth.plan ?? 0);
+  return amortized === paid ? "" : formatMessage(catalog, "layout-cost/paid", {spread: amortized, paid});
+}
+
+/** Failures that have identical results, merged into one table row. */
+export interface FailuresWithIdenticalImpact {
+  /** The formatted list of the regions or clusters that fail. */
+  readonly name: string;
+  readonly first: FailureAnalysisRow;
+  /** The index of the group's first failure in the rows of the failure analysis. */
+  readonly index: number;
+}
+
+/** Groups region failures that have identical results, so that a table can show them as one row. */
+export function groupFailuresWithIdenticalImpact(rows: readonly FailureAnalysisRow[]): FailuresWithIdenticalImpact[] {
+  const byResult = group(rows, ({id, region, message, ...same}) =>
+    JSON.stringify([same, same.scope === "region" || id])
+  );
+  return [...byResult.values()].flatMap((same) =>
+    same.slice(0, 1).map((first) => ({name: formatList(same.map(({id}) => id)), first, index: rows.indexOf(first)}))
+  );
+}

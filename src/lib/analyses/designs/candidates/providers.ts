@@ -1,0 +1,143 @@
+// Lists the places where a fleet's management plane could run, each as a change of settings that the user can apply.
+
+import {sort} from "d3-array";
+import {upperFirst} from "../../../common/text/format.js";
+import {formatMessage} from "../../../inputs/catalog/messages.js";
+import {
+  cloudsWithPublicPriceList,
+  type PriceBook,
+  type PriceBookId,
+  priceBookLabels
+} from "../../../inputs/catalog/price-books.js";
+import type {Catalog} from "../../../inputs/catalog/tables.js";
+import type {CommitmentTerm} from "../../../inputs/catalog/vocabulary.js";
+import type {Region} from "../../../inputs/scenario/field-kinds.js";
+import type {Scenario, ScenarioInput} from "../../../inputs/scenario/fields.js";
+import {
+  getRegionPriceBookId,
+  getRegionProvider,
+  listFleetPriceBookIds
+} from "../../../inputs/scenario/region-providers.js";
+import {completeScenario} from "../../../inputs/scenario/scenario.js";
+import {findNearestByCoordinates} from "../../../model/base/price-regions.js";
+
+/** One answer to "Where does the management plane run?". */
+export interface HostingChoice {
+  /** The place, such as "Azure" or "One hub on Azure". */
+  readonly name: string;
+  /** The price book of the place. It is `undefined` if each provider of a hybrid fleet runs its own management clusters. */
+  readonly book: PriceBookId | undefined;
+  /** What moves if the user applies the choice, or "" if nothing does. */
+  readonly moves: string;
+  /** The commitment that the prices assume, or `undefined` if the choice rents no instances. */
+  readonly commitment: CommitmentTerm | undefined;
+  /** The settings that select the choice. It is empty for the current plan. */
+  readonly changes: ScenarioInput;
+  /** Whether it is on premises, on one of the fleet's providers or on one of the three large clouds. */
+  readonly isLeading: boolean;
+}
+
+type Place = Pick<HostingChoice, "name" | "book" | "moves" | "changes">;
+
+/**
+ * Lists the current plan and the other places for its management plane. A cloud is listed on the scenario's own terms,
+ * and again with a 3-year commitment.
+ *
+ * @param books every price book, with the user's own in place of the one that it replaces
+ */
+export function listHostingChoices(
+  input: ScenarioInput,
+  books: readonly PriceBook[],
+  catalog: Catalog
+): HostingChoice[] {
+  const scenario = completeScenario(input, catalog);
+  const own = listFleetPriceBookIds(scenario);
+  const leading: readonly PriceBookId[] = ["onprem", ...own, ...cloudsWithPublicPriceList];
+  const places = own.length > 1 ? listHubs(scenario, books, catalog) : listPriceBooks(scenario, books, catalog);
+
+  return places.flatMap((place) => {
+    const used = books.filter(({id}) => (place.book ? id === place.book : own.includes(id)));
+    const offers = (term: CommitmentTerm) => used.some(({instances}) => instances.some((row) => row.term === term));
+    const ownTerm = offers(scenario.commitment) ? scenario.commitment : "on-demand";
+    const choice: HostingChoice = {
+      ...place,
+      commitment: place.book === "onprem" ? undefined : ownTerm,
+      isLeading: !place.book || leading.includes(place.book)
+    };
+
+    const canCommit = ownTerm !== "3yr" && offers("3yr");
+    return canCommit
+      ? [choice, {...choice, commitment: "3yr", changes: {...place.changes, commitment: "3yr"}} as const]
+      : [choice];
+  });
+}
+
+/** Lists a fleet that has one price book under each price book. */
+function listPriceBooks(scenario: Scenario, books: readonly PriceBook[], catalog: Catalog): Place[] {
+  return books.map((book) => {
+    const name = upperFirst(priceBookLabels[book.id]);
+    if (book.id === scenario.priceBook) return {name, book: book.id, moves: "", changes: {}};
+
+    const regions = scenario.regions.map((region) => withNearestPriceRegion(region, book, books));
+    const changes = {
+      priceBook: book.id,
+      ...(scenario.ownBook && {ownBook: ""}),
+      ...(regions.some((region, index) => region !== scenario.regions[index]) && {regions})
+    };
+    return {name, book: book.id, moves: formatMessage(catalog, "hosting/moves-all", describeBook(book.id)), changes};
+  });
+}
+
+/**
+ * Lists the choices of a hybrid fleet: management clusters in each provider, or one hub on each price book. A hub needs
+ * a region, so a place that the fleet does not use yet also takes over the fleet's first cloud region.
+ */
+function listHubs(scenario: Scenario, books: readonly PriceBook[], catalog: Catalog): Place[] {
+  const {regions} = scenario;
+  const isHub = scenario.hybridManagement === "hub";
+  const text = (id: string, params = {}) => formatMessage(catalog, `hosting/${id}`, params);
+  const getBookId = ({name}: Region) => getRegionPriceBookId(name, scenario);
+  const cloudRegion = regions.find((region) => getBookId(region) !== "onprem") as Region;
+
+  const hubs = books.flatMap((book): Place[] => {
+    const existing = regions.find((region) => getBookId(region) === book.id);
+    const host = existing ?? cloudRegion;
+    const params = {...describeBook(book.id), region: host.name};
+    const place = {name: text("hub", params), book: book.id};
+    if (isHub && existing === regions[0]) return [{...place, moves: "", changes: {}}];
+
+    const hostFirst = sort(regions, (region) => region !== host);
+    const hub = {...(!isHub && {hybridManagement: "hub" as const}), regions: hostFirst};
+    if (existing) return [{...place, moves: text("moves-hub", params), changes: hub}];
+    if (book.id === "onprem") return []; // The fleet has no data center, and no provider for one.
+
+    const changes = {
+      ...hub,
+      regions: hostFirst.with(0, withNearestPriceRegion(host, book, books)),
+      regionProviders: regions.map(
+        ({name}) => `${name}:${name === host.name ? book.id : getRegionProvider(name, scenario)}`
+      )
+    };
+    return [{...place, moves: text("moves-region", params), changes}];
+  });
+
+  const perProvider: Place = {
+    name: text("per-provider"),
+    book: undefined,
+    moves: isHub ? text("moves-per-provider") : "",
+    changes: isHub ? {hybridManagement: "per-provider"} : {}
+  };
+  return [perProvider, ...hubs];
+}
+
+const describeBook = (id: PriceBookId) => ({cloud: id !== "onprem" && priceBookLabels[id]});
+
+/** Maps a region of another cloud to the nearest region in `book`. Any other region is returned unchanged. */
+function withNearestPriceRegion(region: Region, book: PriceBook, books: readonly PriceBook[]): Region {
+  const name = region.priceRegion ?? region.name;
+  if (book.regions.some((row) => row.region === name)) return region;
+
+  const place = books.flatMap(({regions}) => regions).find((row) => row.region === name);
+  const priceRegion = place && findNearestByCoordinates(place, book.regions)?.region;
+  return priceRegion ? {...region, priceRegion} : region;
+}

@@ -1,0 +1,251 @@
+// Finds the ways to lower a scenario's TCO. Each is a change of settings with a trade-off, and is forecast and checked
+// like a design.
+
+import {sort} from "d3-array";
+import {formatPercent, formatUsd, lowerFirst, upperFirst} from "../../../common/text/format.js";
+import type {MessageParams} from "../../../common/text/message-template.js";
+import {getModelParameterRow} from "../../../inputs/catalog/lookup.js";
+import {formatMessage} from "../../../inputs/catalog/messages.js";
+import type {Catalog} from "../../../inputs/catalog/tables.js";
+import {findProviderMetadata} from "../../../inputs/catalog/vocabulary.js";
+import type {FieldKey, ScenarioInput} from "../../../inputs/scenario/fields.js";
+import {usesNewOnPremServers} from "../../../inputs/scenario/scenario.js";
+import {commitmentTermMonths} from "../../../model/cost/cost.js";
+import type {Plan} from "../../../model/plan/plan.js";
+import {planSample, type SampledFleet, sampleFleet} from "../../search/screen.js";
+import {applyChanges, assessDesign, type DesignAssessment} from "../assessment/assess.js";
+import {formatMinutes} from "../assessment/requirements.js";
+import {hasChosenPools} from "../assessment/trade-offs.js";
+import type {RankedDesign} from "../search.js";
+import {mapInSteps, runPart, type Steps} from "../steps.js";
+
+/** A change of settings that lowers the TCO, and misses no requirement that the scenario meets. */
+export interface Saving {
+  readonly id: string;
+  /** The change in words, such as "Commit for 3 years". */
+  readonly label: string;
+  /** What the user gives up, such as "Requires arm64 images". It can be "". */
+  readonly tradeOff: string;
+  readonly changes: ScenarioInput;
+  /** The TCO in USD with only this change applied. */
+  readonly tco: number;
+  /** The reduction in TCO, in whole USD. */
+  readonly savingUsd: number;
+}
+
+/** Savings that together bring a scenario within its budget in every month. */
+export interface SavingsWithinBudget {
+  readonly ids: readonly string[];
+  readonly changes: ScenarioInput;
+  readonly tco: number;
+}
+
+export interface WaysToSave {
+  /** The savings, from the largest to the smallest. */
+  readonly savings: readonly Saving[];
+  /** It is `null` if the scenario is already within its budget, or if no combination that was tried is. */
+  readonly withinBudget: SavingsWithinBudget | null;
+}
+
+interface SavingOption {
+  readonly id: string;
+  readonly changes: ScenarioInput;
+  readonly params?: MessageParams;
+  /** The ID of the trade-off's message, if several options share one. */
+  readonly tradeOffId?: string;
+}
+
+const RAW_RETENTION_DAYS = 30;
+const RETENTION_DAYS = 90;
+const SCRAPE_SECONDS = 60;
+
+/** The savings that give up a capability. They are the last resort for meeting a budget. */
+const drasticIds: readonly string[] = ["no-metrics", "no-platform", "single-node"];
+
+/**
+ * Lists the ways to save, ranked by TCO.
+ *
+ * @param designs the search's recommended and lowest-cost designs, which are ranked with the other savings if they cost less
+ */
+export function* findWaysToSave(
+  input: ScenarioInput,
+  catalog: Catalog,
+  today: string,
+  ...designs: readonly RankedDesign[]
+): Steps<WaysToSave> {
+  const fleet = sampleFleet(input, catalog, today);
+  const assess = (changes: ScenarioInput) => assessDesign(applyChanges(input, changes), catalog, today);
+  const current = assess({});
+  const planned = planSample({}, fleet.samples[0], fleet);
+  const options = [
+    ...listPurchaseOptions(planned, current.months, catalog),
+    ...listMetricsOptions(planned, catalog),
+    ...listNodeOptions(planned, catalog)
+  ];
+
+  const tiePercent = getModelParameterRow(catalog, "costs-alike").value;
+  const toSaving = ({id, changes, params, tradeOffId = id}: SavingOption): Saving[] => {
+    const changed = assess(changes);
+    if (changed.tco >= current.tco * (1 - tiePercent / 100) || !isNoWorse(changed, current)) return [];
+
+    const upfront = changed.upfront > current.upfront && formatUsd(changed.upfront - current.upfront);
+    const label = formatMessage(catalog, `saving/${id}`, params);
+    const tradeOff = upperFirst(formatMessage(catalog, `saving-trade-off/${tradeOffId}`, {...params, upfront}));
+    const savingUsd = Math.round(current.tco) - Math.round(changed.tco);
+    return [{id, label, tradeOff, changes, tco: changed.tco, savingUsd}];
+  };
+
+  const priceIfPromising = (option: SavingOption) => (mayCostLess(option.changes, fleet) ? toSaving(option) : []);
+  const priced = yield* runPart(mapInSteps(options, priceIfPromising), 0, 0.8);
+  const design = designs.flatMap((other) => (other.isCurrent ? [] : toSaving(describeDesignOption(other, current))));
+  const savings = sort([...design, ...priced.flat()], ({tco}) => tco);
+
+  const withinBudget = exceedsBudget(current) ? yield* runPart(fitBudget(savings, assess, current), 0.8, 1) : null;
+  return {savings, withinBudget};
+}
+
+/** Returns whether two savings cannot be combined, because they give one setting different values. */
+export function areSavingsExclusive(a: Saving, b: Saving): boolean {
+  return (Object.keys(a.changes) as FieldKey[]).some((key) => key in b.changes && a.changes[key] !== b.changes[key]);
+}
+
+/** Returns the settings that apply all of the savings. */
+export function combineSavings(savings: readonly Saving[]): ScenarioInput {
+  return Object.assign({}, ...savings.map(({changes}) => changes));
+}
+
+const exceedsBudget = ({misses}: DesignAssessment) => misses.some(({requirement}) => requirement === "budget");
+
+/** Returns whether a change adds no fault, drawback or missed requirement. */
+function isNoWorse(changed: DesignAssessment, current: DesignAssessment): boolean {
+  const wasMissed = (id: string) => current.misses.some(({requirement}) => requirement === id);
+  return (
+    !changed.fault &&
+    (!changed.drawback || Boolean(current.drawback || current.fault)) &&
+    changed.misses.every(({requirement}) => wasMissed(requirement))
+  );
+}
+
+/** Returns whether a change lowers the cost of today's fleet or of the largest one, and so deserves a forecast. */
+function mayCostLess(changes: ScenarioInput, fleet: SampledFleet): boolean {
+  return [fleet.samples[0], fleet.peak].some((sample) => {
+    const getUsd = (applied: ScenarioInput) => planSample(applied, sample, fleet).cost?.month.plan ?? 0;
+    return getUsd(changes) < getUsd({});
+  });
+}
+
+/** Adds savings from the largest to the smallest until the budget is met. A drastic one is tried only if that fails. */
+function* fitBudget(
+  savings: readonly Saving[],
+  assess: (changes: ScenarioInput) => DesignAssessment,
+  current: DesignAssessment
+): Steps<SavingsWithinBudget | null> {
+  const mild = savings.filter(({id}) => !drasticIds.includes(id));
+
+  for (const candidates of mild.length < savings.length ? [mild, savings] : [mild]) {
+    const chosen: Saving[] = [];
+    let best = current;
+    for (const [index, saving] of candidates.entries()) {
+      if (chosen.some((other) => areSavingsExclusive(saving, other))) continue;
+
+      const combined = assess(combineSavings([...chosen, saving]));
+      yield (Number(candidates !== mild) + index / candidates.length) / 2;
+      if (combined.tco >= best.tco || !isNoWorse(combined, current)) continue;
+
+      chosen.push(saving);
+      best = combined;
+      if (!exceedsBudget(best)) return {ids: chosen.map(({id}) => id), changes: combineSavings(chosen), tco: best.tco};
+    }
+  }
+  return null;
+}
+
+function describeDesignOption(design: RankedDesign, current: DesignAssessment): SavingOption {
+  const isSlower = Math.round(design.recoveryMinutes) > Math.round(current.recoveryMinutes);
+  const isSameName = design.name === current.name && design.details !== "";
+  const params = {
+    name: !isSameName && design.name,
+    details: isSameName ? design.details : lowerFirst(design.details),
+    tradeOff: design.tradeOff !== current.tradeOff && lowerFirst(design.tradeOff),
+    recovery: isSlower && formatMinutes(design.recoveryMinutes),
+    currentRecovery: formatMinutes(current.recoveryMinutes),
+    share: design.blastRadius > current.blastRadius && formatPercent(design.blastRadius),
+    currentShare: formatPercent(current.blastRadius),
+    regionShare: design.regionBlastRadius > current.regionBlastRadius && formatPercent(design.regionBlastRadius),
+    currentRegionShare: formatPercent(current.regionBlastRadius),
+    isMore: design.managementClusters > current.managementClusters
+  };
+  return {id: design.tradeOff ? "lowest-cost-design" : "design", tradeOffId: "design", changes: design.changes, params};
+}
+
+/** Returns a list with the option if it applies, and otherwise an empty list. */
+const offerIf = (applies: unknown, id: string, changes: ScenarioInput, params: MessageParams = {}): SavingOption[] =>
+  applies ? [{id, changes, params}] : [];
+
+/** A commitment that outlasts the `months` of the forecast is not offered, because the TCO need not have all of its cost. */
+function listPurchaseOptions({scenario, platform}: Plan, months: number, {prices}: Catalog): SavingOption[] {
+  const {commitment, architecture, priceBook, managedControlPlane, bareMetal} = scenario;
+  const isOffered = (term: "1yr" | "3yr") =>
+    commitment !== term &&
+    (commitmentTermMonths[term] ?? 0) <= months &&
+    prices?.instances.some((row) => row.term === term);
+  const service = findProviderMetadata(priceBook)?.managedService;
+  const assumesArgoCd = scenario.platform === "auto" && platform?.id === "argo-cd";
+
+  return [
+    ...offerIf(isOffered("3yr"), "commit-3yr", {commitment: "3yr"}),
+    ...offerIf(isOffered("1yr"), "commit-1yr", {commitment: "1yr"}),
+    ...offerIf(priceBook !== "onprem" && architecture === "x86", "arm", {architecture: "any"}),
+    ...offerIf(service && !managedControlPlane, "managed-control-plane", {managedControlPlane: true}, {service}),
+    ...offerIf(usesNewOnPremServers(scenario) && !bareMetal, "bare-metal", {bareMetal: true}),
+    ...offerIf(assumesArgoCd, "no-platform", {platform: "cluster-api"})
+  ];
+}
+
+function listMetricsOptions({scenario}: Plan, {prices}: Catalog): SavingOption[] {
+  const {centraliseMetrics: hasThanos, managedMetrics, objectRetentionDays, rawRetentionDays} = scenario;
+  if (!hasThanos && !managedMetrics) return [];
+
+  const hasService = prices?.services.some(({item}) => item === "metrics/samples");
+  const automaticRawDays = scenario.tieredRetention ? RAW_RETENTION_DAYS : objectRetentionDays;
+  const rawDays = rawRetentionDays === "auto" ? automaticRawDays : rawRetentionDays;
+  // Without downsampling, the raw samples are the only history.
+  const canShortenRaw = hasThanos && scenario.resolutions > 1 && rawDays > RAW_RETENTION_DAYS;
+  const canShortenAll =
+    hasThanos &&
+    objectRetentionDays > RETENTION_DAYS &&
+    [rawRetentionDays, scenario.fiveMinuteRetentionDays].every((days) => days === "auto" || days <= RETENTION_DAYS);
+  const canScrapeLess = scenario.scrapeSeconds < SCRAPE_SECONDS;
+
+  return [
+    ...offerIf(scenario.remoteWritePath === "nat", "private-network", {remoteWritePath: "private"}),
+    ...offerIf(scenario.metricsFilter === "all", "filter-metrics", {metricsFilter: "filtered"}),
+    ...offerIf(canShortenRaw, "raw-retention", {rawRetentionDays: RAW_RETENTION_DAYS}, {days: RAW_RETENTION_DAYS}),
+    ...offerIf(canShortenAll, "retention", {objectRetentionDays: RETENTION_DAYS}, {days: RETENTION_DAYS}),
+    ...offerIf(canScrapeLess, "scrape-interval", {scrapeSeconds: SCRAPE_SECONDS}, {seconds: SCRAPE_SECONDS}),
+    ...offerIf(hasService && hasThanos, "managed-metrics", {centraliseMetrics: false, managedMetrics: true}),
+    ...offerIf(managedMetrics, "own-metrics", {centraliseMetrics: true, managedMetrics: false}),
+    ...offerIf(true, "no-metrics", {centraliseMetrics: false, managedMetrics: false})
+  ];
+}
+
+/** Lists the changes to the node pools, unless the user has chosen them. */
+function listNodeOptions({scenario, bill}: Plan, catalog: Catalog): SavingOption[] {
+  if (hasChosenPools(scenario)) return [];
+
+  const isSmall = scenario.clusters <= getModelParameterRow(catalog, "small-fleet-clusters").value;
+  const hasWorkers = bill.some(({role}) => role === "platform");
+  // A dedicated pool can save money, because the nodes that ran its pods can then be smaller.
+  const pools = (["etcdNodes", "observabilityNodes", "controllerNodes"] as const).map((key): SavingOption => {
+    const [kind, value] = scenario[key] === "own" ? ["shared", "auto"] : ["dedicated", "own"];
+    return {id: `${kind}-${key}`, tradeOffId: kind, changes: {[key]: value}};
+  });
+
+  return [
+    ...offerIf(isSmall && scenario.managementTopology !== "single-node", "single-node", {
+      managementTopology: "single-node"
+    }),
+    ...offerIf(!hasWorkers && scenario.etcdMembers === "auto", "five-members", {etcdMembers: 5}),
+    ...pools
+  ];
+}

@@ -1,0 +1,167 @@
+// Applies every kind of offer the way the site does, reopens the link, and compares its forecast with the price shown.
+
+import {describe, expect, test} from "vitest";
+import {offerFailover} from "../../../../src/lib/analyses/compare/decision.js";
+import {assessDesign} from "../../../../src/lib/analyses/designs/assessment/assess.js";
+import {listHostingChoices} from "../../../../src/lib/analyses/designs/candidates/providers.js";
+import {
+  offerBomTiers,
+  offerCanary,
+  offerOtherMetricsStore
+} from "../../../../src/lib/analyses/designs/offers/components.js";
+import {
+  answerLayoutQuestions,
+  describeAdvisedLayout
+} from "../../../../src/lib/analyses/designs/offers/layout-advice.js";
+import {describeNkpClusterGuidance} from "../../../../src/lib/analyses/designs/offers/nkp-guidance.js";
+import {buildDesignReport} from "../../../../src/lib/analyses/designs/report.js";
+import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
+import type {ForecastCostTotals} from "../../../../src/lib/analyses/growth/money.js";
+import {findDesignOptions} from "../../../../src/lib/analyses/offers/options.js";
+import {describeBomTierPrice} from "../../../../src/lib/analyses/offers/price-change.js";
+import {compareClusterLayoutsOverForecast} from "../../../../src/lib/analyses/queries/layout-forecast.js";
+import {computePoolP90} from "../../../../src/lib/analyses/queries/ranges.js";
+import {createPlannerQueryService} from "../../../../src/lib/analyses/queries/service.js";
+import {memoize} from "../../../../src/lib/common/engine/memoize.js";
+import {withPriceBooks} from "../../../../src/lib/inputs/catalog/catalog-prices.js";
+import {type PriceBookId, priceBookIds} from "../../../../src/lib/inputs/catalog/price-books.js";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {formatScenarioQuery, parseScenarioQuery} from "../../../../src/lib/inputs/scenario/link.js";
+import {
+  omitFieldsWithNoEffect,
+  resolvePriceBookId,
+  resolvePriceBookIds
+} from "../../../../src/lib/inputs/scenario/scenario.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {listDisabledOptionalBomTiers} from "../../../../src/lib/notices/tiers.js";
+import {catalog, priceBook} from "../../../support/library.js";
+
+const today = "2026-11-22";
+const books = await Promise.all(priceBookIds.map(priceBook));
+const service = createPlannerQueryService({catalog: async () => catalog, book: priceBook});
+
+const withBooks = memoize((...ids: PriceBookId[]) =>
+  withPriceBooks(
+    catalog,
+    ids.flatMap((id) => books.filter((book) => book.id === id))
+  )
+);
+const getCatalog = (input: ScenarioInput) => withBooks(...resolvePriceBookIds(input));
+
+function open(query: string): ScenarioInput {
+  const {input, problems} = parseScenarioQuery(query, catalog);
+  expect(problems).toEqual([]);
+  return input;
+}
+
+function apply(input: ScenarioInput, changes: ScenarioInput): ForecastCostTotals {
+  const applied = open(formatScenarioQuery(omitFieldsWithNoEffect({...input, ...changes}), catalog));
+  return forecastGrowth(applied, getCatalog(applied), today).money as ForecastCostTotals;
+}
+
+/** Reads a signed amount such as "−$1,200" that is followed by `unit`. Returns 0 if the text has none. */
+function readChange(text: string, unit: string): number {
+  const [, sign, digits = "0"] = new RegExp(`([+−])\\$([\\d,]+)${unit}`).exec(text) ?? [];
+  return (sign === "−" ? -1 : 1) * Number(digits.replaceAll(",", ""));
+}
+
+/** @param statesTco whether the text must state any change in TCO, even if it also states a change in payments */
+function expectPrice(text: string, input: ScenarioInput, changes: ScenarioInput, statesTco = false): void {
+  const [before, after] = [apply(input, {}), apply(input, changes)];
+  const change = (key: "atStart" | "eachMonth" | "tco") => Math.round(after[key]) - Math.round(before[key]);
+
+  expect([readChange(text, " upfront"), readChange(text, "/month")], text).toEqual([
+    change("atStart"),
+    change("eachMonth")
+  ]);
+  if (statesTco || !(change("atStart") || change("eachMonth")))
+    expect(readChange(text, " in \\S+ TCO"), text).toBe(change("tco"));
+}
+
+const fleets = {
+  "two environments on AWS": "clusters=200&provider=aws&regions=us,eu&environments=production:70%25,test:30%25",
+  "a fixed layout with Thanos on Azure":
+    "clusters=150&provider=azure&regions=eastus,westeurope&layout=multi&managementClusters=3&centraliseMetrics=true",
+  "new servers for a growing NKP fleet": "clusters=250&regions=a,b&hosts=new&clustersPercent=60",
+  "a hybrid hub":
+    "clusters=180&regions=dc1,dc2,eastus&regionProviders=eastus:azure&hybridManagement=hub&provider=vsphere&centraliseMetrics=true"
+};
+
+describe.each(Object.entries(fleets))("the offers for %s", (_, query) => {
+  const input = open(`?${query}&horizon=12&basis=demand&v=12`);
+  const priced = getCatalog(input);
+
+  test("options cost what their column shows", () => {
+    const {options} = findDesignOptions(input, priced, today);
+    expect(options.filter(({isCurrent}) => isCurrent)).toHaveLength(1);
+    for (const {changes, design} of options)
+      expect(apply(input, changes)).toMatchObject({
+        atStart: design.upfront,
+        eachMonth: design.monthly,
+        tco: design.tco
+      });
+  });
+
+  test("designs, savings and the recommended layout cost what is shown", () => {
+    const {designs, savings, cheaperDesign} = buildDesignReport(input, priced, today);
+    for (const {changes, tco} of [...designs, ...savings, ...[cheaperDesign].flatMap((offer) => offer ?? [])])
+      expect(apply(input, changes).tco).toBe(tco);
+
+    const changes = designs[0]?.changes ?? {};
+    expectPrice(describeAdvisedLayout(input, changes, priced, today).sentence, input, changes, true);
+  });
+
+  test("named layouts cost what their row shows", () => {
+    const {columns, otherSizing} = compareClusterLayoutsOverForecast(input, priced, today);
+    for (const {changes, usd, monthlyUsd} of [...columns, ...(otherSizing ? [otherSizing] : [])])
+      expect(apply(input, changes)).toMatchObject({tco: usd, eachMonth: monthlyUsd});
+  });
+
+  test("answers to the layout questions are priced against the plan on screen", () => {
+    const answers = answerLayoutQuestions(input, priced, today).questions.flatMap(({answers}) => answers);
+    for (const {instead} of answers) if (instead) expectPrice(instead.outcome, input, instead.changes, true);
+  });
+
+  test("tier switches, the canary and the other metrics store cost what is shown", () => {
+    const tiers = Object.values(offerBomTiers(input, priced, today)).map((tier) => ({
+      changes: tier.changes,
+      text: describeBomTierPrice(tier, assessDesign(input, priced, today), priced)
+    }));
+    expect(tiers.length).toBeGreaterThan(0);
+    for (const offer of [...tiers, offerCanary(input, priced, today), offerOtherMetricsStore(input, priced, today)])
+      if (offer) expectPrice(offer.text, input, offer.changes);
+  });
+
+  test("dedicated pools add the amortized cost that the terminal report and the order list show", () => {
+    const pools = listDisabledOptionalBomTiers(plan(input, priced), priced).filter(({added}) => !added.objectTB);
+    for (const {added, input: changes} of pools.filter(({id}) => id !== "thanos"))
+      expect(apply(input, changes).amortizedMonthly - apply(input, {}).amortizedMonthly).toBeCloseTo(
+        added.month ?? 0,
+        2
+      );
+  });
+
+  test("failover and sizing for the P90 cost what is shown", () => {
+    const forecast = forecastGrowth(input, priced, today);
+    const failover = offerFailover(forecast);
+    expectPrice(failover?.text ?? "no offer", input, failover?.changes ?? {survive: "management-cluster"}, true);
+
+    const {offer} = computePoolP90(input, priced, today);
+    if (offer) expectPrice(offer.price, input, offer.changes);
+  });
+
+  test("providers cost what their row shows", async () => {
+    for (const {changes} of listHostingChoices(input, books, catalog)) {
+      const changed = {...input, ...changes};
+      const setting = {input: changed, uncertainty: "", book: {id: resolvePriceBookId(changed)}};
+      const {upfront, monthly, tco} = (await service.answer(setting, {type: "hosting", today}))?.design ?? {};
+      expect(apply(input, changes)).toMatchObject({atStart: upfront, eachMonth: monthly, tco});
+    }
+  });
+});
+
+test("the NKP guide's cap costs what is shown", () => {
+  const input: ScenarioInput = {clusters: 250, hosts: "new", horizon: 12};
+  const priced = getCatalog(input);
+  expectPrice(describeNkpClusterGuidance(plan(input, priced), priced, today), input, {policyCap: 100});
+});

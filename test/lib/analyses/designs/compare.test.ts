@@ -1,0 +1,102 @@
+import {describe, expect, test} from "vitest";
+import {groupFailuresWithIdenticalImpact} from "../../../../src/lib/analyses/designs/candidates/describe.js";
+import {
+  explainLayoutComparisonValue,
+  explainPlanValueInAnyLayout
+} from "../../../../src/lib/analyses/designs/candidates/explain.js";
+import {planAllLayouts} from "../../../../src/lib/analyses/designs/candidates/layouts.js";
+import {analyzeZoneClusterAndRegionOutages} from "../../../../src/lib/analyses/failure/failure.js";
+import {type ScenarioInput, scenarioFields} from "../../../../src/lib/inputs/scenario/fields.js";
+import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {evaluate} from "../../../support/explanation-checker.js";
+import {collectExplanationInputs} from "../../../support/explanation-inputs.js";
+import {catalog, pricedCatalog} from "../../../support/library.js";
+import {numberedRegions} from "./fleets.js";
+import {catalogWithCoordinates} from "./region-coordinates.js";
+
+const regions = ["a", "b", "c", "d"].map((name) => ({name, share: 0.25}));
+
+describe("layout comparison", () => {
+  test("groups regions that have identical failure outcomes", () => {
+    const {rows} = analyzeZoneClusterAndRegionOutages(
+      plan({clusters: 2_000, regions, layout: "regional", fleetController: true}, catalog),
+      catalog
+    );
+    const groups = groupFailuresWithIdenticalImpact(rows);
+    expect(groups.map(({name}) => name)).toContain("b, c and d");
+    expect(groups.find(({name}) => name === "b, c and d")?.first.stops).toEqual(["500 clusters go down."]);
+    // Region a differs because it hosts the fleet controller.
+    expect(groups.map(({name}) => name)).toContain("a");
+  });
+
+  const inputs: ScenarioInput[] = [
+    {clusters: 60},
+    {clusters: 1_500, regions: numberedRegions(3), residency: ["r2"], regionRtt: {"r1/r3": 120}},
+    {
+      clusters: 300,
+      regions: ["us-east-1", "us-west-2"].map((priceRegion) => ({name: priceRegion, share: 0.5, priceRegion}))
+    }
+  ];
+
+  const rttPaths = ["rtt.0.ms.low", "rtt.0.ms.likely"];
+
+  const numberAt = (from: unknown, path: string) =>
+    path.split(".").reduce((value, key) => (value as Record<string, unknown>)[key], from);
+
+  test("traces each RTT to scenario inputs and data table cells that cite a source", () => {
+    for (const input of inputs) {
+      for (const option of planAllLayouts(input, catalogWithCoordinates)) {
+        const regionPaths = (option.plan.scenario.regions.length ?? 1) > 1 ? rttPaths : [];
+        const fleetPaths = option.fleetRtt.length ? ["fleetRtt.0.rtt.ms.high"] : [];
+        for (const path of [...regionPaths, ...fleetPaths]) {
+          const explanation = explainLayoutComparisonValue(option, path, catalogWithCoordinates);
+          expect(explanation.value, path).toBe(numberAt(option, path));
+          expect(evaluate(explanation)).toBe(explanation.value);
+          for (const leaf of collectExplanationInputs(explanation)) {
+            if (leaf.field) expect(Object.hasOwn(scenarioFields, leaf.field)).toBe(true);
+            else expect([leaf.cell?.file, leaf.source, leaf.section, leaf.kind].every(Boolean), path).toBe(true);
+          }
+        }
+      }
+    }
+  });
+
+  test("shows the distance formula behind an estimated RTT", () => {
+    const [option] = planAllLayouts(inputs[2] ?? {}, catalogWithCoordinates);
+    if (!option) throw new Error("no option");
+    const explanation = explainLayoutComparisonValue(option, "rtt.0.ms.likely", catalogWithCoordinates);
+    expect(explanation.formula).toBe("2 × distance × path factor / km/ms + fixed delay");
+    expect(explanation.terms?.[0]?.terms?.map(({cell}) => `${cell?.row} ${cell?.column}`)).toEqual([
+      "aws/us-east-1 latitude",
+      "aws/us-east-1 longitude",
+      "aws/us-west-2 latitude",
+      "aws/us-west-2 longitude"
+    ]);
+  });
+
+  const threeRegions = ["us", "eu", "ap"].map((name) => ({name, share: 1 / 3}));
+  const explainedInputs: readonly ScenarioInput[] = [
+    {clusters: 300},
+    {clusters: 1_500, machines: 45_000, regions: threeRegions, priceBook: "aws", residency: ["eu"]}
+  ];
+
+  test("explains the cluster count, cost and blast radius of every layout", async () => {
+    for (const input of explainedInputs) {
+      const priced = await pricedCatalog(resolvePriceBookId(input));
+      const current = plan(input, priced);
+      for (const {id, plan: other, losses} of planAllLayouts(input, priced)) {
+        const numbers = {
+          "management.clusters": other.management.clusters,
+          "cost.month.plan": other.cost?.month.plan,
+          "failure.rows.1.clusterShare": losses[1]?.clusterShare
+        };
+        for (const [path, value = Number.NaN] of Object.entries(numbers)) {
+          const explanation = explainPlanValueInAnyLayout(current, priced, `layouts.${id}.${path}`);
+          expect([id, path, explanation.value]).toEqual([id, path, value]);
+          expect(evaluate(explanation)).toBeCloseTo(explanation.value, 6);
+        }
+      }
+    }
+  });
+});

@@ -1,0 +1,107 @@
+import {describe, expect, test} from "vitest";
+import {buildDecisionMemo, summarizeSelectedPlan} from "../../../../src/lib/analyses/compare/memo.js";
+import {areSavingsExclusive, findWaysToSave, type Saving} from "../../../../src/lib/analyses/designs/offers/savings.js";
+import {buildDesignReport} from "../../../../src/lib/analyses/designs/report.js";
+import {runSteps} from "../../../../src/lib/analyses/designs/steps.js";
+import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {aws, azure, catalogs, onprem} from "../../../support/priced.js";
+
+const TODAY = "2026-12-28";
+const {hetzner} = catalogs;
+
+const listSavingIds = (input: ScenarioInput, catalog = onprem) =>
+  runSteps(findWaysToSave(input, catalog, TODAY)).savings.map(({id}) => id);
+
+describe("ways to save on Azure with a budget of $6,000", () => {
+  const input = {
+    clusters: 400,
+    provider: "azure",
+    regions: createEqualRegions(2),
+    centraliseMetrics: true,
+    tieredRetention: false,
+    budget: 6_000
+  } as const;
+  const {savings, withinBudget} = runSteps(findWaysToSave(input, azure, TODAY));
+  const forecast = (changes: ScenarioInput) => forecastGrowth({...input, ...changes}, azure, TODAY);
+  const find = (id: string) => savings.find((saving) => saving.id === id) as Saving;
+
+  test("include commitments, private networking, retention, Arm and AKS", () => {
+    expect(savings.map(({id}) => id)).toEqual(
+      expect.arrayContaining(["commit-3yr", "private-network", "raw-retention", "arm", "managed-control-plane"])
+    );
+  });
+
+  test("are ranked by the TCO that applying each one gives", () => {
+    const applied = savings.map(({changes}) => forecast(changes).money?.tco ?? 0);
+    expect(savings.map(({tco}) => tco)).toEqual(applied);
+    expect(applied).toEqual(applied.toSorted((a, b) => a - b));
+  });
+
+  test("combine to meet the budget in every month, without dropping the metrics", () => {
+    const {months, money} = forecast(withinBudget?.changes ?? {});
+    expect(Math.max(...months.map(({cost}) => cost?.plan ?? Number.NaN))).toBeLessThanOrEqual(6_000);
+    expect(money?.tco).toBe(withinBudget?.tco);
+    expect(withinBudget?.ids).not.toContain("no-metrics");
+  });
+
+  test("exclude each other only if they set the same field", () => {
+    expect(areSavingsExclusive(find("commit-1yr"), find("commit-3yr"))).toBe(true);
+    expect(areSavingsExclusive(find("arm"), find("commit-3yr"))).toBe(false);
+  });
+});
+
+describe("ways to save for a small fleet", () => {
+  const lab = {clusters: 5, provider: "hetzner", horizon: 12} as const;
+
+  test("include a single node, and Cluster API without the assumed Argo CD", () => {
+    expect(listSavingIds(lab, hetzner)).toEqual(expect.arrayContaining(["single-node", "no-platform"]));
+  });
+
+  test("keep a platform that the user chose", () => {
+    expect(listSavingIds({...lab, platform: "argo-cd"}, hetzner)).not.toContain("no-platform");
+  });
+
+  test("omit a change that would miss a requirement", () => {
+    expect(listSavingIds({...lab, survive: "zone"}, hetzner)).not.toContain("single-node");
+  });
+
+  test("include one management cluster instead of two, with its larger blast radius", () => {
+    const [saving] = buildDesignReport({clusters: 60, managementClusters: 2}, onprem, TODAY).savings;
+    expect(saving).toMatchObject({id: "design", changes: {managementClusters: "auto"}});
+    expect(saving?.tradeOff).toContain("blast radius 100% instead of 50%");
+  });
+});
+
+describe("a cheaper design that fails in the middle of the forecast", () => {
+  const peaking: ScenarioInput = {
+    clusters: 100,
+    provider: "aws",
+    layout: "multi",
+    managementClusters: 20,
+    mode: "milestones",
+    milestones: [
+      {date: "2027-05-01", clusters: 100},
+      {date: "2027-06-01", clusters: 9_000},
+      {date: "2027-07-01", clusters: 100}
+    ]
+  };
+  const single = {layout: "single", managementClusters: 1} as const;
+
+  test("is not recommended", () => {
+    const [best] = buildDesignReport({...peaking, ...single, horizon: 9}, aws, TODAY).designs;
+    expect(best?.isCurrent).toBe(false);
+    expect(best?.fault).toBe("");
+  });
+
+  test("is not presented as a saving in the memo", () => {
+    const candidates = [
+      {letter: "a", name: "", plan: plan(peaking, aws), catalog: aws},
+      {letter: "b", name: "", plan: plan({...peaking, ...single}, aws), catalog: aws}
+    ] as const;
+    const {options, fleet} = buildDecisionMemo(candidates, aws, new Date(TODAY));
+    expect(summarizeSelectedPlan(options, fleet, aws)).toContain("Option B cannot support the fleet in June 2027.");
+  });
+});
