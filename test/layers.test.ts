@@ -30,10 +30,9 @@ const layersByGroup = {
     ["failure"],
     ["bom"],
     ["hardware"],
-    ["layout"],
-    ["growth", "sweep", "whatif", "workload"],
-    ["risk", "search"],
-    ["offers"],
+    ["growth", "sweep", "workload"],
+    ["risk"],
+    ["designs"],
     ["compare", "queries"]
   ]
 } as const satisfies Record<string, Layers>;

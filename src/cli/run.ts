@@ -9,8 +9,8 @@ import {buildExportedGrowthForecast} from "../lib/analyses/growth/exported-forec
 import {forecastGrowth} from "../lib/analyses/growth/forecast.js";
 import {findExtraHostPurchase} from "../lib/analyses/growth/money.js";
 import {getOrder} from "../lib/analyses/growth/orders/schedule.js";
-import {listSimulationOutcomes} from "../lib/analyses/queries/protocol.js";
 import {forecastGrowthWithP90Budget} from "../lib/analyses/risk/budget.js";
+import {listSimulationOutcomes} from "../lib/analyses/risk/outcomes.js";
 import {listUncertainModelParameters} from "../lib/analyses/risk/parameters.js";
 import {simulateCostPercentiles, simulatePlanRisk} from "../lib/analyses/risk/risk.js";
 import {computeOutcomeSensitivity, planAtParameterExtremes} from "../lib/analyses/risk/sensitivity.js";

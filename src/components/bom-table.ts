@@ -33,7 +33,7 @@ import {patchChildren} from "./patch.js";
 import {renderOnPremisesHardwareInputs} from "./server-controls.js";
 import {type BackgroundCalculationResult, buildBomInCurrency, type PlanRenderContext} from "./state/live-plan.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "./table.js";
-import {requestGrowthForecastForExport} from "./workers/worker-queries.js";
+import {ask} from "./workers/ask.js";
 
 /** The current and baseline plans that the BOM table compares, with their forecasts once those are available. */
 export interface CurrentAndBaselinePlans {
@@ -85,7 +85,7 @@ export function createBomExportButton(live: PlanRenderContext): HTMLElement {
 export async function downloadBomCsv(live: PlanRenderContext): Promise<void> {
   const [{formatBomWithPurchases}, forecast] = await Promise.all([
     import("./bill/csv.js"),
-    mayPrepurchaseHardwareForGrowth(live) ? requestGrowthForecastForExport(live.input) : undefined
+    mayPrepurchaseHardwareForGrowth(live) ? ask("forecast", live.input, {channel: "export"}) : undefined
   ]);
   const bom = buildBomInCurrency(live, live.currency, forecast?.addedPurchase);
   downloadFile(

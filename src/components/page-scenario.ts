@@ -45,6 +45,11 @@ export function isCurrentScenario(input: ScenarioInput): boolean {
   return input === page?.store.value;
 }
 
+/** Never resolves if `input` is outdated, because its request would replace the current one in a worker's queue. */
+export function dropIfOutdated(input: ScenarioInput): Promise<void> {
+  return isCurrentScenario(input) ? Promise.resolve() : new Promise(() => {});
+}
+
 /** Returns whether the scenario has stopped changing. It is false during a slider drag. */
 export function isScenarioSettled(): boolean {
   return page?.store.isSettled ?? true;
@@ -78,13 +83,15 @@ export async function waitUntilScenarioSettles<Value>(value: Value): Promise<Val
 
 /**
  * Turns scenario events into an async generator for an Observable cell. `subscribe` runs once the page's inputs exist.
- * It should add listeners to the store, and call `notify` with each value to yield.
+ * It should add listeners to the store, and call `notify` with each value to yield. `signal` aborts when the cell
+ * runs again.
  */
 export function createGeneratorFromScenarioStore<Value>(
-  subscribe: (store: ScenarioStore, notify: (value: Value) => void) => void
+  subscribe: (store: ScenarioStore, notify: (value: Value) => void, signal: AbortSignal) => void
 ): AsyncGenerator<Value> {
   return Generators.observe((notify) => {
-    pageReady.then(({store}) => subscribe(store, notify));
-    return () => {};
+    const running = new AbortController();
+    pageReady.then(({store}) => subscribe(store, notify, running.signal));
+    return () => running.abort();
   });
 }

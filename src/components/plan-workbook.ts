@@ -2,7 +2,7 @@
 
 import {createPlanDownloadButton} from "./explain.js";
 import {getTodayIsoDate} from "./state/today.js";
-import {requestP90TcoUsd} from "./workers/worker-queries.js";
+import {ask} from "./workers/ask.js";
 
 export function createWorkbookDownloadButton(): HTMLElement {
   const title = "Workbook (Excel): BOM, order schedule, storage, network and assumptions";
@@ -11,7 +11,7 @@ export function createWorkbookDownloadButton(): HTMLElement {
     const [{buildPlanWorkbook}, {forecastGrowthWithP90Budget}, budget] = await Promise.all([
       import("../lib/outputs/workbooks.js"),
       import("../lib/analyses/risk/budget.js"),
-      requestP90TcoUsd(plan.scenario)
+      ask("budget", plan.scenario)
     ]);
     const forecast = forecastGrowthWithP90Budget(plan.scenario, catalog, getTodayIsoDate(), location.search, budget);
     return buildPlanWorkbook(plan, forecast, link);

@@ -2,7 +2,7 @@
 
 import {el} from "./dom.js";
 import {getScenarioStore} from "./page-scenario.js";
-import {calculateAllSections, listUnfinishedElements, whenPageMatches} from "./sections-in-view.js";
+import {calculateAllSections} from "./sections.js";
 
 const INCOMPLETE_NOTE =
   "This printout is incomplete, because some results were still being calculated. " +
@@ -19,12 +19,10 @@ export async function printCompletePage(): Promise<void> {
   if (listUnfinishedElements().length) {
     isPreparing = true;
     store.notify("Preparing the page for printing…");
-    await new Promise<void>((resolve) =>
-      whenPageMatches(() => {
-        calculateAllSections(); // The scenario can change in the meantime.
-        return !listUnfinishedElements().length || document.querySelector(".unloaded, .observablehq--error") !== null;
-      }, resolve)
-    );
+    await waitUntil(() => {
+      calculateAllSections(); // The scenario can change in the meantime.
+      return !listUnfinishedElements().length || document.querySelector(".unloaded, .observablehq--error") !== null;
+    });
     store.notify("");
     isPreparing = false;
   }
@@ -49,4 +47,29 @@ export function listenForPrinting(): HTMLElement {
   });
   addEventListener("afterprint", () => note.replaceChildren());
   return note;
+}
+
+/** Expands the `<details>` element with this ID while the page is printed, because a printout omits collapsed ones. */
+export function expandSectionInPrint(id: string): void {
+  const details = document.getElementById(id) as HTMLDetailsElement;
+  addEventListener("beforeprint", () => {
+    if (details.open) return;
+    details.open = true;
+    addEventListener("afterprint", () => details.removeAttribute("open"), {once: true});
+  });
+}
+
+/** Lists the sections that are pending, and the displayed elements that are stale or still loading. */
+function listUnfinishedElements(): Element[] {
+  const busy = document.querySelectorAll("[aria-busy=true], observablehq-loading");
+  return [...document.querySelectorAll("[data-pending]"), ...[...busy].filter(isDisplayed)];
+}
+
+const isDisplayed = (element: Element) =>
+  !element.closest("details:not([open])") && element.getClientRects().length > 0;
+
+/** Resolves once `test` passes. It runs after each frame, when the layout costs nothing to read. */
+async function waitUntil(test: () => boolean): Promise<void> {
+  do await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+  while (!test());
 }

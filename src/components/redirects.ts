@@ -32,7 +32,7 @@ const movedSections: Readonly<Record<string, string>> = {
   "cost#payments": "cost#growth growth#cost growth#payments",
   "cost#uncertainty": "cost#chances cost#detail cost#limits cost#parameters cost#results cost#turning",
   "layouts#failures": "limits#failures",
-  "layouts#layouts": "layouts#diagram layouts#scatter layouts#step",
+  "layouts#layouts": "layouts#designs layouts#diagram layouts#figures layouts#options layouts#scatter layouts#step",
   "limits#chances": "growth#chances",
   "limits#limits": "growth#limits",
   "limits#quotas": "configuration#providers",

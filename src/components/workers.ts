@@ -20,37 +20,25 @@ addEventListener("pageshow", restoreResults);
 addEventListener("pagehide", () => results.save(() => sessionStorage, build));
 
 /**
- * The kinds of Web Worker request that skip ahead in the queue, highest priority first, because the key figures and the
- * scale map depend on them. The TCO request ("budget-money") is first because the budget simulation waits for it.
- */
-const urgentChannels = ["budget-money", "forecast", "baseline", "budget", "map"];
-
-/**
- * Creates a request queue for a Web Worker that runs the queries in analyses/queries/protocol.ts. The Web Worker starts
+ * Creates a request queue for a Web Worker that runs the queries in analyses/queries/table.ts. The Web Worker starts
  * with the first request, unless it is preloaded.
  */
 function createWebWorkerRequestQueue(): WebWorkerRequestQueue {
-  return new WebWorkerRequestQueue(
-    () => {
-      const worker = new Worker(workerUrl, {type: "module"});
-      worker.postMessage(dataUrls);
-      return worker;
-    },
-    urgentChannels,
-    results
-  );
+  return new WebWorkerRequestQueue(() => {
+    const worker = new Worker(workerUrl, {type: "module"});
+    worker.postMessage(dataUrls);
+    return worker;
+  }, results);
 }
 
 // The forecast never waits behind a simulation. Each worker compiles the model and fills its caches separately, so a
 // third worker helps only if it gets its own core.
 const hasSpareCores = navigator.hardwareConcurrency > 2;
-export const forecaster = createWebWorkerRequestQueue();
-export const comparer = createWebWorkerRequestQueue();
-export const simulator = hasSpareCores ? createWebWorkerRequestQueue() : comparer;
-export const searcher = hasSpareCores ? createWebWorkerRequestQueue() : comparer;
+const offers = createWebWorkerRequestQueue();
 
-/**
- * The Web Worker queues that compute the scale map's plans in parallel. They are shared with the page's other queries,
- * because each new Web Worker would have to load and compile the model again.
- */
-export const scaleMapWebWorkerQueues = [forecaster, comparer] as const;
+export const workers = {
+  forecast: createWebWorkerRequestQueue(),
+  offers,
+  search: hasSpareCores ? createWebWorkerRequestQueue() : offers,
+  simulation: hasSpareCores ? createWebWorkerRequestQueue() : offers
+} as const;

@@ -4,7 +4,6 @@ import {cross, groups, max, sort, sum} from "d3-array";
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import {forecastGrowth, type GrowthForecast} from "../../src/lib/analyses/growth/forecast.js";
-import {findBetterServer} from "../../src/lib/analyses/search/servers.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import type {ServerSize} from "../../src/lib/inputs/scenario/server-spec.js";
 import {getServerModelId, standardServerParts} from "../../src/lib/model/cost/server-models.js";

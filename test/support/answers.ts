@@ -9,8 +9,6 @@ import {planAllLayouts} from "../../src/lib/analyses/designs/candidates/layouts.
 import {listHostingChoices} from "../../src/lib/analyses/designs/candidates/providers.js";
 import {analyzeZoneClusterAndRegionOutages} from "../../src/lib/analyses/failure/failure.js";
 import {describeFailureTolerance, formatFailureSummary} from "../../src/lib/analyses/failure/messages.js";
-import {findDesignOptions} from "../../src/lib/analyses/offers/options.js";
-import {compareClusterLayoutsOverForecast} from "../../src/lib/analyses/queries/layout-forecast.js";
 import {
   listUntestedScaleWarnings,
   sizeWorkloadCluster,

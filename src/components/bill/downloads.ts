@@ -12,7 +12,7 @@ import {loadPurchaseOrderDescriptions} from "../order-texts.js";
 import {createWorkbookDownloadButton} from "../plan-workbook.js";
 import {buildBomInCurrency, type PlanRenderContext} from "../state/live-plan.js";
 import {getTodayIsoDate} from "../state/today.js";
-import {requestGrowthForecastForExport} from "../workers/worker-queries.js";
+import {ask} from "../workers/ask.js";
 import {formatBomWithPurchases} from "./csv.js";
 import {computePlanWithGrowthReserve, type DisplayedBom} from "./selection.js";
 
@@ -29,7 +29,7 @@ export function createDisplayedBomExportButton({scope, today: live}: DisplayedBo
  * because the forecast on screen may be outdated.
  */
 async function exportReservedBom(live: PlanRenderContext): Promise<void> {
-  const forecast = await requestGrowthForecastForExport(live.input);
+  const forecast = await ask("forecast", live.input, {channel: "export"});
   if (!forecast.reserve) return downloadBomCsv(live);
 
   const reserved = computePlanWithGrowthReserve({...live, value: forecast});

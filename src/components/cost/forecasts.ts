@@ -1,10 +1,8 @@
 // Asks the workers for the cost of the same fleet under other terms: list prices, commitments and other providers.
 
 import {type HostingChoice, listHostingChoices} from "../../lib/analyses/designs/candidates/providers.js";
-import type {ComponentOffer} from "../../lib/analyses/designs/offers/components.js";
 import type {CostForecast} from "../../lib/analyses/growth/annual-cost.js";
 import type {HostingCost} from "../../lib/analyses/queries/hosting-cost.js";
-import type {CostOfAddingClusters} from "../../lib/analyses/whatif/marginal-cost.js";
 import {priceBookIds} from "../../lib/inputs/catalog/price-books.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {type CommitmentTerm, commitmentTerms} from "../../lib/inputs/catalog/vocabulary.js";
@@ -12,30 +10,7 @@ import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
 import {isCurrentScenario} from "../page-scenario.js";
 import {fetchPriceBook, loadCatalogWithPrices} from "../state/prices.js";
-import {getTodayIsoDate} from "../state/today.js";
-import {sendWebWorkerQuery} from "../workers/worker-queries.js";
-import type {WebWorkerRequestQueue} from "../workers/worker-queue.js";
-import {comparer, forecaster} from "../workers.js";
-
-function requestCostForecast(
-  queue: WebWorkerRequestQueue,
-  channel: string,
-  input: ScenarioInput
-): Promise<CostForecast | undefined> {
-  return sendWebWorkerQuery(queue, channel, input, {type: "cost", today: getTodayIsoDate()});
-}
-
-export function requestPlanCostForecast(input: ScenarioInput): Promise<CostForecast | undefined> {
-  return requestCostForecast(forecaster, "cost", input);
-}
-
-export function requestBaselineCostForecast(input: ScenarioInput): Promise<CostForecast | undefined> {
-  return requestCostForecast(forecaster, "baseline", input);
-}
-
-export function requestMarginalCost(input: ScenarioInput): Promise<CostOfAddingClusters | undefined> {
-  return sendWebWorkerQuery(forecaster, "marginal", input, {type: "marginal"});
-}
+import {ask} from "../workers/ask.js";
 
 /** Holds a plan's cost forecast at the discounted prices that the user pays (`net`) and at list prices (`list`). */
 export interface NetAndListPriceForecasts {
@@ -47,8 +22,8 @@ export interface NetAndListPriceForecasts {
 export async function requestNetAndListPriceForecasts(input: ScenarioInput): Promise<NetAndListPriceForecasts> {
   const hasDiscount = Boolean(input.discountPercent) && resolvePriceBookId(input) !== "onprem";
   const [net, list] = await Promise.all([
-    requestPlanCostForecast(input),
-    hasDiscount ? requestCostForecast(forecaster, "list", {...input, discountPercent: 0}) : undefined
+    ask("cost", input),
+    hasDiscount ? ask("cost", {...input, discountPercent: 0}, {channel: "list"}) : undefined
   ]);
   return {net, list};
 }
@@ -73,8 +48,8 @@ export async function forecastCostPerCommitmentTerm(
 
   const options = availableTerms.map(async (commitment) => {
     const forecast = await (commitment === (input.commitment ?? "on-demand")
-      ? requestPlanCostForecast(input)
-      : requestCostForecast(comparer, commitment, {...input, commitment}));
+      ? ask("cost", input)
+      : ask("cost", {...input, commitment}, {channel: commitment, worker: "offers"}));
     return forecast ? [{...forecast, commitment}] : [];
   });
   return (await Promise.all(options)).flat();
@@ -94,11 +69,11 @@ export async function forecastCostPerProvider(tables: Catalog, input: ScenarioIn
   const books = await Promise.all(priceBookIds.map((id) => (id === prices?.id ? prices : fetchPriceBook(id))));
   if (!isCurrentScenario(input)) return [];
 
-  const question = {type: "hosting", today: getTodayIsoDate()} as const;
   const requests = listHostingChoices(input, books, tables).map(async (choice, index) => {
     const isCurrent = !Object.keys(choice.changes).length;
-    const queue = isCurrent ? forecaster : comparer;
-    const cost = await sendWebWorkerQuery(queue, `hosting/${index}`, {...input, ...choice.changes}, question);
+    // Both workers are idle by now, and a price book's rows share their sizing.
+    const worker = isCurrent || books.findIndex(({id}) => id === choice.book) % 2 ? "forecast" : "offers";
+    const cost = await ask("hosting", {...input, ...choice.changes}, {channel: String(index), worker});
     return cost ? [{...choice, ...cost, isCurrent}] : [];
   });
   const rows = (await Promise.all(requests)).flat();
@@ -108,9 +83,4 @@ export async function forecastCostPerProvider(tables: Catalog, input: ScenarioIn
     ({name, changes, design}) =>
       !changes.commitment || rows.some((row) => row.name === name && row.design.tco > design.tco)
   );
-}
-
-/** Requests the price of storing workload cluster metrics in the cloud's managed service instead of Thanos, or back. */
-export function requestMetricsStoreOffer(input: ScenarioInput): Promise<ComponentOffer | undefined> {
-  return sendWebWorkerQuery(forecaster, "metrics-store", input, {type: "metricsStore", today: getTodayIsoDate()});
 }

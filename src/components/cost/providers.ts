@@ -2,7 +2,7 @@
 
 import * as Plot from "@observablehq/plot";
 import {least, sort} from "d3-array";
-import type {ComponentOffer} from "../../lib/analyses/designs/offers/components.js";
+import type {Offer} from "../../lib/analyses/designs/offers/offer.js";
 import {roundAnnualCosts, tcoComponentIds} from "../../lib/analyses/growth/annual-cost.js";
 import {
   type Currency,
@@ -230,12 +230,10 @@ function tcoChart(label: string, options: readonly ProviderCostForecast[], curre
 }
 
 /** Renders the price of the other metrics store with a button that switches to it, or "" if there is none. */
-export function renderMetricsStoreOffer(
-  result: BackgroundCalculationResult<ComponentOffer | undefined>
-): HTMLElement | string {
+export function renderMetricsStoreOffer(result: BackgroundCalculationResult<Offer | undefined>): HTMLElement | string {
   if (!result.value) return "";
 
-  const {text, changes} = result.value;
+  const {label: text, changes} = result.value;
   const destination = changes.managedMetrics ? "in the managed service" : "on the management cluster";
   const button = createApplyButton(`Store metrics ${destination}`, `metrics ${destination}`, changes, result.input);
   return dimElementWhenStale(el("p", "", `${convertDollarAmountsInText(text, result.currency)}. `, button));

@@ -18,7 +18,7 @@ export function createApplyButton(
   const apply = () => {
     if (!isCurrentScenario(searched)) return;
     // The button is about to be replaced, so its section takes the keyboard focus.
-    button.closest<HTMLElement>("section[tabindex]")?.focus({preventScroll: true});
+    button.closest<HTMLElement>(":is(section, details)[tabindex]")?.focus({preventScroll: true});
     changeScenario(changes, `Applied: ${name}.`);
   };
   const button = createButton(text, apply, className);

@@ -13,7 +13,7 @@ export function renderMissedRequirements(
   if (!forecast?.value.misses.length) return "";
 
   const text = forecast.value.misses.map(({message}) => message).join(" ");
-  const link = el("a", {href: "./pages/layouts.html#designs", class: "screen-only"}, "Find a design");
+  const link = el("a", {href: "./pages/layouts.html#layouts", class: "screen-only"}, "Find a design");
   return dimElementWhenStale(
     el("p", "finding missed-requirements", convertDollarAmountsInText(text, forecast.currency), " ", link),
     isCurrentScenario(forecast.input)

@@ -3,6 +3,7 @@
 import type {DesignAssessment} from "../../lib/analyses/designs/assessment/assess.js";
 import {describeBudgetCoverage} from "../../lib/analyses/designs/assessment/budget.js";
 import {formatMinutes, type RequirementId, requirementIds} from "../../lib/analyses/designs/assessment/requirements.js";
+import type {RequirementStatus} from "../../lib/analyses/queries/designs.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {formatPercent, formatUsd} from "../../lib/common/text/format.js";
 import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
@@ -10,7 +11,6 @@ import {dimElementWhenStale, el, type UpdatablePageSection} from "../dom.js";
 import {createScenarioFieldControl} from "../inputs.js";
 import {getScenarioStore, isCurrentScenario} from "../page-scenario.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
-import type {RequirementStatus} from "../workers/worker-queries.js";
 
 type StatusResult = BackgroundCalculationResult<RequirementStatus>;
 
@@ -31,12 +31,11 @@ export async function createRequirementInputs(): Promise<UpdatablePageSection<St
   showValues();
 
   const show = (result: StatusResult | undefined) => {
-    if (!result) return;
     for (const {id, status} of items) {
-      const [className, text] = describeStatus(id, result);
+      const [className, text] = result ? describeStatus(id, result) : ["", ""];
       status.className = `status ${className}`;
-      status.textContent = convertDollarAmountsInText(text, result.currency);
-      status.ariaBusy = isCurrentScenario(result.input) ? null : "true";
+      status.textContent = result ? convertDollarAmountsInText(text, result.currency) : "";
+      status.ariaBusy = result && isCurrentScenario(result.input) ? null : "true";
     }
   };
   const cells = items.map(({control, status}) => el("div", "", control, status));

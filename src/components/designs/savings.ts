@@ -1,31 +1,38 @@
 // Renders the ways to save as a checklist, with the combined result of the checked ones.
 
 import {describeDesignVerdict} from "../../lib/analyses/designs/assessment/assess.js";
-import {areSavingsExclusive, combineSavings, type Saving} from "../../lib/analyses/designs/offers/savings.js";
-import {type DesignReport, getCurrentDesign} from "../../lib/analyses/designs/report.js";
+import {hasRequirements} from "../../lib/analyses/designs/assessment/requirements.js";
+import type {Offer} from "../../lib/analyses/designs/offers/offer.js";
+import {areSavingsExclusive, combineSavings, type WaysToSave} from "../../lib/analyses/designs/offers/savings.js";
 import {convertDollarAmountsInText, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatCount, formatPercent} from "../../lib/common/text/format.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import {reportLoadFailure} from "../load-failure.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
-import {requestCombinedSavings} from "../workers/worker-queries.js";
 import {createApplyButton} from "./apply-button.js";
 
-export function renderWaysToSave({value, currency, input}: BackgroundCalculationResult<DesignReport>): HTMLElement {
-  const {savings, withinBudget, months, hasRequirements} = value;
-  if (!savings.length) return el("div", "no-savings");
+/** @param price prices several savings together */
+export function renderWaysToSave(
+  {value, currency, input, plan}: BackgroundCalculationResult<WaysToSave>,
+  price: (input: ScenarioInput, changes: ScenarioInput) => Promise<Offer>
+): HTMLElement {
+  const {savings, withinBudget} = value;
+  if (!savings.length) return el("p", "", "No change that Headroom checks lowers the TCO by more than 1%.");
 
-  const current = getCurrentDesign(value);
   const formatUsd = (usd: number) => formatUsdInCurrency(usd, currency);
-  const formatSaving = (usd: number) => `−${formatUsd(usd)} (${formatPercent(usd / current.tco)})`;
+  const formatSaving = ({addedUsd, design}: Offer) =>
+    `−${formatUsd(-addedUsd)} (${formatPercent(-addedUsd / (design.tco - addedUsd))})`;
   const combined = dimElementWhenStale(el("p", {class: "combined-savings", role: "status"}));
   let selected = savings.filter(({id}) => withinBudget?.ids.includes(id));
 
   async function showCombined(): Promise<void> {
     const requested = selected;
     if (!requested.length) {
-      combined.replaceChildren("Select savings to see their combined effect.");
+      combined.replaceChildren(
+        "Each amount is the change in TCO on its own. Select savings to see their combined effect."
+      );
       combined.ariaBusy = null;
       return;
     }
@@ -33,28 +40,30 @@ export function renderWaysToSave({value, currency, input}: BackgroundCalculation
     combined.ariaBusy = "true";
     combined.querySelector("button")?.setAttribute("disabled", "");
     const changes = combineSavings(requested);
-    const design = await requestCombinedSavings({...input, ...changes});
+    const offer = await price(input, changes);
+    const {design} = offer;
     if (requested !== selected) return;
 
     const verdict = convertDollarAmountsInText(describeDesignVerdict(design), currency);
     const name = formatCount(requested.length, "savings");
-    const change =
-      design.tco < current.tco ? `, ${formatSaving(Math.round(current.tco) - Math.round(design.tco))}` : "";
+    const change = offer.addedUsd < 0 ? `, ${formatSaving(offer)}` : "";
     combined.replaceChildren(
       createApplyButton(`Apply ${name}`, name, changes, input, "primary"),
       el(
         "span",
         "",
-        el("b", "", `${formatTcoLabel(months)}: ${formatUsd(design.tco)}`),
+        el("b", "", `${formatTcoLabel(design.months)}: ${formatUsd(design.tco)}`),
         `${change}. ${formatUsd(design.amortizedMonthly)}/month amortized today.`
       ),
-      verdict ? el("span", "warning", `${verdict}.`) : el("span", "met", hasRequirements && "Meets your requirements.")
+      verdict
+        ? el("span", "warning", `${verdict}.`)
+        : el("span", "met", hasRequirements(plan.scenario) && "Meets your requirements.")
     );
     combined.ariaBusy = null;
   }
 
   const update = () => {
-    for (const [index, box] of boxes.entries()) box.checked = selected.includes(savings[index] as Saving);
+    for (const [index, box] of boxes.entries()) box.checked = selected.includes(savings[index] as Offer);
     showCombined().catch((error: unknown) => {
       if (!reportLoadFailure(error)) throw error;
     });
@@ -70,7 +79,7 @@ export function renderWaysToSave({value, currency, input}: BackgroundCalculation
   });
   update();
 
-  const items = savings.map(({label, tradeOff, savingUsd}, index) =>
+  const items = savings.map((saving, index) =>
     el(
       "li",
       "",
@@ -78,9 +87,9 @@ export function renderWaysToSave({value, currency, input}: BackgroundCalculation
         "label",
         "",
         boxes[index],
-        el("span", "", label, el("small", "", convertDollarAmountsInText(tradeOff, currency)))
+        el("span", "", saving.label, el("small", "", convertDollarAmountsInText(saving.note, currency)))
       ),
-      el("span", "met", formatSaving(savingUsd))
+      el("span", "met", formatSaving(saving))
     )
   );
   return el("div", "", el("ul", "ways-to-save", items), combined);

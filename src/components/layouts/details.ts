@@ -1,5 +1,4 @@
-// Renders the collapsed tables of the Layouts page: cost differences, upgrade order, cross-region latency and the
-// figures of every layout.
+// Renders the collapsed tables of the Layouts page: cost differences, upgrade order and cross-region latency.
 
 import {groups} from "d3-array";
 import {
@@ -8,45 +7,37 @@ import {
   roundLayoutCostColumn
 } from "../../lib/analyses/designs/candidates/describe.js";
 import {explainPlanValueInAnyLayout} from "../../lib/analyses/designs/candidates/explain.js";
-import {
-  type EvaluatedManagementLayout,
-  planAllLayouts,
-  planLayoutsWithVariants
-} from "../../lib/analyses/designs/candidates/layouts.js";
-import type {FailureScope} from "../../lib/analyses/failure/losses.js";
-import {countMaxClustersDown, findLargestBlastRadius} from "../../lib/analyses/failure/messages.js";
-import type {ClusterLayoutComparison} from "../../lib/analyses/queries/layout-forecast.js";
+import {planAllLayouts} from "../../lib/analyses/designs/candidates/layouts.js";
+import type {LayoutComparison} from "../../lib/analyses/designs/comparison.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
 import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
-import {formatList, formatPercent, upperFirst} from "../../lib/common/text/format.js";
+import {formatList, upperFirst} from "../../lib/common/text/format.js";
 import {formatTruncatedList} from "../../lib/common/text/message-template.js";
-import {formatLimitUsage} from "../../lib/model/base/limits.js";
-import {getPlanHardwareTotals} from "../../lib/model/plan/plan.js";
 import {scheduleUpgradeStages} from "../../lib/model/rollout/upgrade-order.js";
+import {hasPrice} from "../../lib/outputs/layouts.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {registerReadOnlyPlan} from "../explain.js";
 import {isCurrentScenario} from "../page-scenario.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
-import {renderExplainableNumber, renderExplainablePointEstimate, renderTable} from "../table.js";
+import {renderExplainableNumber, renderTable} from "../table.js";
+import {getLiveFleet} from "./table.js";
 
 const plansByLayout = memoize(planAllLayouts);
 
-/**
- * Renders a table of the monthly cost items (amortized) that differ between viable layouts. The current layout is
- * first.
- */
-export function renderLayoutCostDifferenceTable({
-  input,
-  catalog,
-  currency,
-  value
-}: BackgroundCalculationResult<ClusterLayoutComparison>): HTMLElement {
-  const allLayouts = planLayoutsWithVariants(input, catalog);
-  const options = value.columns.flatMap((column) =>
-    allLayouts.filter(
-      ({id, plan}) => id === column.id && getLayoutNameAndDescription(plan, catalog).name === column.name
-    )
-  );
+/** Renders the amortized monthly cost items that differ between the named layouts, each with its formula. */
+export function renderLayoutCostDifferenceTable(result: BackgroundCalculationResult<LayoutComparison>): HTMLElement {
+  const {input, catalog, currency, value} = result;
+  const shown = value.rows.filter(hasPrice);
+  const options = shown.map((row) => {
+    const plan = getLiveFleet(result).planToday(row.changes);
+    const isUnique = shown.every((other) => other === row || other.name !== row.name);
+    return {
+      id: plan.management.layout,
+      key: row.id,
+      name: isUnique ? row.name : `${row.name} (row ${value.rows.indexOf(row) + 1})`,
+      plan
+    };
+  });
   const costItems = buildLayoutCostTable(options, catalog);
   const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
   const amountCell = (amount: number | undefined, path: string) => {
@@ -54,7 +45,7 @@ export function renderLayoutCostDifferenceTable({
     return amount ? plainNumber(formatAmount(amount)) : "–";
   };
 
-  const columns = options.map(({id, plan}, index) => {
+  const columns = options.map(({id, key, name, plan}, index) => {
     const totalUsd = plan.cost?.month.plan ?? 0;
     const cells = costItems.map((item) => item.cells[index] ?? {usd: 0, path: ""});
     const amounts = roundLayoutCostColumn(
@@ -65,16 +56,11 @@ export function renderLayoutCostDifferenceTable({
     const total = renderExplainableNumber(totalUsd, `layouts.${id}.cost.month.plan`, (usd) =>
       formatUsdInCurrency(usd, currency)
     );
-    const {name} = getLayoutNameAndDescription(plan, catalog);
     const numbers = cells.map(({path}, row) => amountCell(amounts[row], path));
 
-    // A variant shares its ID with another layout, so its numbers must be explained from its own plan.
-    if (allLayouts.find((layout) => layout.id === id)?.plan !== plan) {
-      registerReadOnlyPlan(plan, catalog, "variant", explainPlanValueInAnyLayout);
-      const inVariant = (cell: ElementChild) => el("span", {"data-plan": "variant"}, cell);
-      return {name, cells: numbers.map(inVariant), total: inVariant(total)};
-    }
-    return {name, cells: numbers, total};
+    registerReadOnlyPlan(plan, catalog, key, explainPlanValueInAnyLayout);
+    const inPlan = (cell: ElementChild) => el("span", {"data-plan": key}, cell);
+    return {name, cells: numbers.map(inPlan), total: inPlan(total)};
   });
 
   const rows = costItems.map(({name}, row) => ({
@@ -156,38 +142,4 @@ export function renderCrossRegionLatencyTable({input, catalog}: PlanRenderContex
 export function renderStretchedEtcdNote({input, catalog}: PlanRenderContext): HTMLElement {
   const current = plansByLayout(input, catalog).find((option) => option.isCurrent);
   return dimElementWhenStale(el("span", "", current?.stretchedEtcdWarning));
-}
-
-export function renderLayoutSizeAndBlastRadiusTable({input, catalog}: PlanRenderContext): HTMLElement {
-  const rows = plansByLayout(input, catalog).map((option) => {
-    const {id, plan} = option;
-    const hardware = getPlanHardwareTotals(plan);
-    const [closest] = plan.limits;
-    return {
-      Layout: getLayoutNameAndDescription(plan, catalog).name,
-      "Management clusters": renderExplainableNumber(plan.management.clusters, `layouts.${id}.management.clusters`),
-      vCPU: renderExplainablePointEstimate(hardware.vcpu, `layouts.${id}.${hardware.paths.vcpu}`),
-      "Fleet affected if a management cluster fails": blastRadiusCell(option, "management-cluster"),
-      "Fleet affected if a region fails": blastRadiusCell(option, "region"),
-      "Clusters down if a management cluster fails": clustersDownCell(option, "management-cluster"),
-      "Clusters down if a region fails": clustersDownCell(option, "region"),
-      "Closest limit": closest && formatLimitUsage(closest)
-    };
-  });
-  return dimElementWhenStale(renderTable("All layouts at today's fleet size, including any that cannot be used", rows));
-}
-
-function blastRadiusCell({id, losses}: EvaluatedManagementLayout, scope: FailureScope): HTMLElement | string {
-  const loss = findLargestBlastRadius(losses, scope);
-  return renderExplainableNumber(
-    loss.clusterShare,
-    `layouts.${id}.losses.${losses.indexOf(loss)}.clusterShare`,
-    formatPercent
-  );
-}
-
-function clustersDownCell({id, losses}: EvaluatedManagementLayout, scope: FailureScope): HTMLElement | string {
-  const down = countMaxClustersDown(losses, scope);
-  const index = losses.findIndex((loss) => loss.scope === scope && loss.down.clusters === down);
-  return renderExplainableNumber(down, `layouts.${id}.losses.${index}.down.clusters`);
 }

@@ -5,7 +5,7 @@ import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {limitTableColumns} from "../../lib/outputs/limits.js";
 import {createPlanDownloadButton} from "../explain.js";
 import {createDownloadMenu} from "../files.js";
-import {requestGrowthSimulation} from "../workers/worker-queries.js";
+import {ask} from "../workers/ask.js";
 import {computeMonthlyGrowthForecastSync} from "./forecast.js";
 
 const loadExports = () => import("../../lib/outputs/growth.js");
@@ -14,7 +14,7 @@ export function createLimitsDownloadMenu(input: ScenarioInput): HTMLElement {
   return createDownloadMenu(
     createPlanDownloadButton("All limits (CSV)", "limits", "csv", ({limits}) => renderCsv(limitTableColumns, limits)),
     createPlanDownloadButton("Monthly forecast (CSV)", "growth", "csv", async (plan, catalog, link) => {
-      const [{formatForecastCsv}, {bands}] = await Promise.all([loadExports(), requestGrowthSimulation(input)]);
+      const [{formatForecastCsv}, {bands}] = await Promise.all([loadExports(), ask("growthRisk", input)]);
       return formatForecastCsv(computeMonthlyGrowthForecastSync(plan, catalog), catalog, link, bands);
     })
   );

@@ -1,19 +1,11 @@
 // Gives the Limits page its forecast: a summary from a worker, and the whole forecast for explanations and files.
 
 import {explainForecastValue, forecastGrowth, type GrowthForecast} from "../../lib/analyses/growth/forecast.js";
-import type {LimitUtilizationForecast} from "../../lib/analyses/growth/limits-forecast.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
-import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import type {Explanation} from "../../lib/model/base/explanation.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import {getTodayIsoDate} from "../state/today.js";
-import {sendWebWorkerQuery} from "../workers/worker-queries.js";
-import {forecaster} from "../workers.js";
-
-export function requestLimitsForecast(input: ScenarioInput): Promise<LimitUtilizationForecast> {
-  return sendWebWorkerQuery(forecaster, "limits", input, {type: "limits", today: getTodayIsoDate()});
-}
 
 /** Computes a plan for every month of the growth forecast. It blocks the main thread, so call it only on a click. */
 export const computeMonthlyGrowthForecastSync = memoize(

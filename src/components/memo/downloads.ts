@@ -1,26 +1,44 @@
 // Renders the buttons that print and download the decision memo.
 
+import {applyChanges} from "../../lib/analyses/designs/candidates/settings.js";
+import {forecastGrowth} from "../../lib/analyses/growth/forecast.js";
+import {hasPrice} from "../../lib/outputs/layouts.js";
 import {buildDecisionMemoSpreadsheetRows, formatDecisionMemoCsv} from "../../lib/outputs/memo.js";
 import {createButton, el} from "../dom.js";
 import {createPlanDownloadButton} from "../explain.js";
 import {createDownloadMenu} from "../files.js";
 import {printCompletePage} from "../print.js";
-import {requestP90TcoUsd} from "../workers/worker-queries.js";
+import {ask} from "../workers/ask.js";
 import type {DecisionInput} from "./decision-input.js";
 import type {DecisionMemoState} from "./follow-memo.js";
 
 export function createMemoDownloadButtons(
-  {memo, forecast}: DecisionMemoState,
+  {memo, forecast, showsLayouts}: DecisionMemoState,
   rationale: {readonly value: string},
   decision: DecisionInput
 ): HTMLElement {
   const {catalog, input} = forecast;
+  const loadLayouts = async () => (showsLayouts ? ask("rankedLayouts", input, {channel: "export"}) : undefined);
   const cells = async () =>
-    buildDecisionMemoSpreadsheetRows(memo, rationale.value, catalog, await requestP90TcoUsd(input), decision.getText());
+    buildDecisionMemoSpreadsheetRows(
+      memo,
+      rationale.value,
+      catalog,
+      await ask("budget", input),
+      decision.getText(),
+      await loadLayouts()
+    );
   const workbook = async () =>
     (await import("../../lib/outputs/workbooks.js")).buildSingleSheetWorkbook("Decision memo", await cells());
+  const listOptions = async () => {
+    const options = (await loadLayouts())?.rows.filter(hasPrice).map(({name, changes}) => {
+      const {current, money} = forecastGrowth(applyChanges(input, changes), catalog, memo.date);
+      return {name, plan: current, catalog, money};
+    });
+    return options ?? memo.options;
+  };
   const comparison = async () =>
-    (await import("../../lib/outputs/compare.js")).formatPlanComparisonCsv(memo.options, catalog);
+    (await import("../../lib/outputs/compare.js")).formatPlanComparisonCsv(await listOptions(), catalog);
 
   return el(
     "div",

@@ -3,6 +3,7 @@
 import {comparedScenarioLetters} from "../../lib/analyses/compare/comparison.js";
 import {type AnalyzedCandidatePlan, buildDecisionMemo, type DecisionMemo} from "../../lib/analyses/compare/memo.js";
 import {namePlansByDifferingSettings, orderDecisionMemoScenarios} from "../../lib/analyses/compare/options.js";
+import type {LayoutComparison} from "../../lib/analyses/designs/comparison.js";
 import {buildOverviewPageGrowthForecast, type OverviewPageGrowthForecast} from "../../lib/analyses/queries/overview.js";
 import {memoizeByValue} from "../../lib/common/engine/memoize-by-value.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
@@ -11,17 +12,11 @@ import {withExplicitStartDate} from "../../lib/model/fleet/projection.js";
 import {reportLoadFailure} from "../load-failure.js";
 import {changeScenario, createGeneratorFromScenarioStore} from "../page-scenario.js";
 import {onComparedScenariosChange, readComparedScenarios, setComparedScenarios} from "../scenario/alternatives.js";
-import {type BackgroundCalculationResult, loadPricesAndComputePlan} from "../state/live-plan.js";
+import {type BackgroundCalculationResult, loadPricesAndComputePlan, onOtherPlan} from "../state/live-plan.js";
 import type {ScenarioStore} from "../state/store.js";
 import {getTodayIsoDate} from "../state/today.js";
-import {cancelDesignSearch} from "../workers/worker-queries.js";
-import {
-  findMemoDesignOptions,
-  keepDesignOptionsOf,
-  type MemoDesignOptions,
-  setShowsDesignOptions,
-  showsDesignOptions
-} from "./design-options.js";
+import {ask} from "../workers/ask.js";
+import {setShowsDesignOptions, showsDesignOptions} from "./design-options.js";
 
 export interface DecisionMemoState {
   readonly memo: DecisionMemo;
@@ -32,12 +27,12 @@ export interface DecisionMemoState {
   readonly forecast: BackgroundCalculationResult<OverviewPageGrowthForecast>;
   /** The number of alternative scenarios that were left out because the memo compares a limited number of options. */
   readonly omitted: number;
-  /** Whether the user has saved no options, so that the memo can show the ready-made ones. */
+  /** Whether the user has saved no options, so that the memo can show the layouts. */
   readonly canShowDesignOptions: boolean;
-  /** The ready-made options, or `undefined` if the memo compares the user's own scenarios. */
-  readonly designOptions: MemoDesignOptions | undefined;
-  /** Whether the memo shows only the current plan because the ready-made options are still being searched for. */
-  readonly isSearching: boolean;
+  /** Whether the options are the rows of the layout table, instead of the user's own scenarios. */
+  readonly showsLayouts: boolean;
+  /** Whether the price of failover is still being calculated. */
+  readonly isPreview: boolean;
 }
 
 const MAX_CACHED_PLANS = 20;
@@ -51,26 +46,35 @@ let rebuild = (): unknown => undefined;
 export function observeDecisionMemo(): AsyncGenerator<DecisionMemoState | undefined | Promise<never>> {
   return createGeneratorFromScenarioStore((store, notify) => {
     let latestRun = 0;
+    let shown: ScenarioInput | undefined;
     const update = async () => {
       const run = ++latestRun;
       await afterNextPaint();
       if (run !== latestRun) return;
       try {
-        // The rest of the memo need not wait for the first search.
-        if (run === 1 && needsDesignOptions(store.catalog)) {
-          const preview = await buildState(store, true);
+        // The rest of the memo need not wait for the price of failover.
+        if (!shown) {
+          const preview = await buildState(store);
           if (run !== latestRun) return;
           notify(preview);
         }
-        const state = await buildState(store);
-        if (run === latestRun) notify(state);
+
+        const state = await buildState(store, ask("layouts", store.value));
+        if (run !== latestRun) return;
+
+        shown = state.forecast.input;
+        notify(state);
       } catch (error) {
         if (run === latestRun && !reportLoadFailure(error)) notify(Promise.reject(error));
       }
     };
 
     rebuild = update;
-    store.on("change", cancelDesignSearch);
+    onOtherPlan(store, () => {
+      if (shown === store.value) return;
+      shown = undefined;
+      notify(undefined);
+    });
     store.on("settle", update);
     store.on("baseline", update);
     onComparedScenariosChange(update);
@@ -92,13 +96,11 @@ export function switchToComparedScenario(state: DecisionMemoState, index: number
   const {
     memo: {options},
     inputs,
-    forecast,
-    designOptions
+    forecast
   } = state;
   const {catalog} = forecast;
   const withStartDate = (input: ScenarioInput) => withExplicitStartDate(input, catalog, getTodayIsoDate());
-  if (designOptions) keepDesignOptionsOf(designOptions.origin, catalog);
-  else setComparedScenarios(inputs.slice(1).map(withStartDate), catalog);
+  setComparedScenarios(inputs.slice(1).map(withStartDate), catalog);
 
   const resets = Object.fromEntries(Object.keys(forecast.input).map((key) => [key, undefined]));
   changeScenario(
@@ -120,32 +122,24 @@ const planAlternative = (tables: Catalog, input: ScenarioInput) =>
   loadPricesAndComputePlan(tables, getFirstEqualInput(input));
 const getFirstEqualInput = memoizeByValue((input: ScenarioInput) => input, MAX_CACHED_PLANS);
 
-const needsDesignOptions = (tables: Catalog): boolean =>
-  showsDesignOptions() && !readComparedScenarios(tables).comparison.scenarios.length;
-
-/** @param isPreview whether to show the current plan alone, instead of waiting for the ready-made options */
 async function buildState(
   {catalog: tables, value: current, baseline}: ScenarioStore,
-  isPreview = false
+  pendingLayouts?: Promise<LayoutComparison>
 ): Promise<DecisionMemoState> {
   const alternatives = readComparedScenarios(tables).comparison.scenarios;
   const arranged = orderDecisionMemoScenarios({baseline, alternatives, current}, tables, getTodayIsoDate());
-  const [live, designOptions] = await Promise.all([
-    loadPricesAndComputePlan(tables, current),
-    needsDesignOptions(tables) && !isPreview ? findMemoDesignOptions(current, tables) : undefined
-  ]);
-  const compared = designOptions ?? (isPreview ? {inputs: [current], selected: 0} : arranged);
+  const [live, layouts] = await Promise.all([loadPricesAndComputePlan(tables, current), pendingLayouts]);
+  const showsLayouts = showsDesignOptions() && !alternatives.length;
+  const compared = showsLayouts ? {inputs: [current], selected: 0} : arranged;
   const {inputs} = compared;
 
   const livePlans = await Promise.all(
     inputs.map((input) => (input === current ? live : planAlternative(tables, input)))
   );
-  const names =
-    designOptions?.names ??
-    namePlansByDifferingSettings(
-      livePlans.map(({plan}) => plan),
-      tables
-    );
+  const names = namePlansByDifferingSettings(
+    livePlans.map(({plan}) => plan),
+    tables
+  );
   const options = livePlans.map(({plan, catalog}, index) => ({
     letter: comparedScenarioLetters[index] ?? "",
     name: names[index] ?? "",
@@ -153,7 +147,7 @@ async function buildState(
     catalog
   }));
 
-  const memo = buildDecisionMemo(options, tables, new Date(), compared.selected);
+  const memo = buildDecisionMemo(options, tables, new Date(), compared.selected, layouts);
   const selected = memo.options[memo.selected] as AnalyzedCandidatePlan;
   return {
     memo,
@@ -162,7 +156,7 @@ async function buildState(
     forecast: {...live, value: buildOverviewPageGrowthForecast(selected.forecast)},
     omitted: arranged.omitted,
     canShowDesignOptions: !alternatives.length,
-    designOptions,
-    isSearching: isPreview
+    showsLayouts,
+    isPreview: !layouts
   };
 }

@@ -12,27 +12,34 @@ import {formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {formatNumber} from "../../lib/common/text/format.js";
 import {createButton, dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {registerReadOnlyPlan} from "../explain.js";
+import {type ComparisonResult, renderLayoutTable} from "../layouts/table.js";
 import {isCurrentScenario} from "../page-scenario.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
 import {type DecisionMemoState, switchToComparedScenario} from "./follow-memo.js";
+
+/** Renders the layout table, or the user's own options if there are any. */
+export function renderMemoOptions(
+  state: DecisionMemoState,
+  live: PlanRenderContext,
+  layouts: ComparisonResult
+): HTMLElement {
+  return state.showsLayouts
+    ? el("div", "", el("h2", "", "Options"), renderLayoutTable(live, layouts))
+    : renderScenarioComparisonSection(state);
+}
 
 /**
  * Renders the table that compares the decision memo's scenarios. If there is only one scenario, it shows the impact of
  * failures on that scenario instead.
  */
-export function renderScenarioComparisonSection(state: DecisionMemoState): HTMLElement {
-  const {memo, forecast, designOptions, isSearching} = state;
-  if (isSearching) return el("p", {class: "aside", "aria-busy": "true"}, "Searching designs…");
-
-  const notes = designOptions?.notes.join(" ");
+function renderScenarioComparisonSection(state: DecisionMemoState): HTMLElement {
+  const {memo, forecast} = state;
   const content =
     memo.options.length > 1
       ? [el("h2", "", "Options"), optionsTable(state)]
       : [el("h2", "", "Failure impact"), failureList(state)];
-  return dimElementWhenStale(
-    el("div", "", content, notes && el("p", "footnote", notes)),
-    isCurrentScenario(forecast.input)
-  );
+  return dimElementWhenStale(el("div", "", content), isCurrentScenario(forecast.input));
 }
 
 function failureList({memo}: DecisionMemoState): HTMLElement {
@@ -82,7 +89,7 @@ export function renderBomTierCostComparison(state: DecisionMemoState): HTMLEleme
 
 function comparisonTable(
   label: string,
-  {memo, designOptions}: DecisionMemoState,
+  {memo}: DecisionMemoState,
   bodies: ElementChild,
   selection?: (index: number, letter: string) => ElementChild
 ): HTMLElement {
@@ -91,7 +98,7 @@ function comparisonTable(
       "th",
       {scope: "col", class: index === memo.selected && "chosen"},
       el("b", "", `${letter.toUpperCase()}: ${name}`),
-      index === 0 && !designOptions && " (baseline)",
+      index === 0 && " (baseline)",
       " ",
       selection?.(index, letter)
     )
@@ -111,24 +118,21 @@ function optionRow(row: DecisionMemoTableRow, state: DecisionMemoState): HTMLEle
   return el("tr", row.isDetail ? "screen-only" : "", el("th", {scope: "row"}, row.name), cells);
 }
 
-/** Renders a value with its difference from the baseline or, among the ready-made options, from the selected one. */
+/** Renders a value with its difference from the baseline. */
 function cellContent(
   {values, isMoney, path}: DecisionMemoTableRow,
   index: number,
-  {forecast: {currency}, designOptions}: DecisionMemoState
+  {forecast: {currency}}: DecisionMemoState
 ): ElementChild {
   const value = values[index];
   if (typeof value !== "number") return value;
 
   const format = isMoney ? (amount: number) => formatCurrencyAmount(amount, currency) : formatNumber;
-  const baseline = Number(values[designOptions?.selected ?? 0]);
+  const baseline = Number(values[0]);
   const difference = isMoney ? Math.round(value) - Math.round(baseline) : value - baseline;
   const change = formatDeltaWithPercent(difference, baseline, format);
   return [
     path && value ? renderExplainableNumber(value, path, format) : format(value),
-    change && [
-      " ",
-      el("span", {class: "delta", title: `Change from the ${designOptions ? "selected option" : "baseline"}`}, change)
-    ]
+    change && [" ", el("span", {class: "delta", title: "Change from the baseline"}, change)]
   ];
 }

@@ -79,7 +79,7 @@ export function createComparedScenarioPicker(
           el(
             "li",
             "",
-            checkbox("Compare the design options", showsDesignOptions(), toggleDesignOptions),
+            checkbox("Compare the layouts", showsDesignOptions(), toggleDesignOptions),
             el("small", "", "Clear this to compare the plan with its baseline")
           )
         ]

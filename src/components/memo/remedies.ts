@@ -13,7 +13,7 @@ export function renderMemoRemedies({
   return el(
     "p",
     "row",
-    failover && createApplyButton("Add failover", "failover reserve", failover.changes, forecast.input),
-    missesRequirements && el("a", {href: "./layouts.html#designs"}, "Find a design that meets your requirements")
+    failover && createApplyButton("Add failover", failover.label, failover.changes, forecast.input),
+    missesRequirements && el("a", {href: "./layouts.html#layouts"}, "Find a design that meets your requirements")
   );
 }

@@ -32,14 +32,14 @@ export function renderMemoDocumentTitle({plan, catalog}: PlanRenderContext): HTM
 }
 
 /** Renders the memo's summary: any warnings first, then the selected option and how the other options compare. */
-export function renderMemoSummary({memo, selected, forecast}: DecisionMemoState): HTMLElement {
+export function renderMemoSummary({memo, selected, forecast, isPreview}: DecisionMemoState): HTMLElement {
   const {catalog, currency, input} = forecast;
   const warnings = memo.warnings.map((text) => el("p", "finding", convertDollarAmountsInText(text, currency)));
   const summary = summarizeSelectedPlan(memo.options, memo.fleet, catalog, memo.selected);
 
   return dimElementWhenStale(
     el("div", "", warnings, el("p", selected.obstacle ? "finding" : "", summary)),
-    isCurrentScenario(input)
+    isCurrentScenario(input) && !isPreview
   );
 }
 
@@ -87,11 +87,12 @@ export function renderMemoKeyFigures(
       renderExplainableNumber(total.monthly, "cost.eachMonth.plan", formatAmount),
       [monthlyNote, describeWorkloadLicenses(plan, currency)].filter(Boolean).join(". ")
     ),
-    keyFigure(
-      "Amortized monthly",
-      renderExplainableNumber(total.amortized, "cost.month.plan", formatAmount),
-      "Includes depreciation and prepayments"
-    ),
+    Math.round(total.amortized) !== Math.round(total.monthly) &&
+      keyFigure(
+        "Amortized monthly",
+        renderExplainableNumber(total.amortized, "cost.month.plan", formatAmount),
+        "Includes depreciation and prepayments"
+      ),
     dimElementWhenStale(
       keyFigure(
         money ? formatTcoLabel(money.months) : "TCO",

@@ -3,7 +3,7 @@
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {createButton} from "../dom.js";
 import {getScenarioStore} from "../page-scenario.js";
-import {requestApproval} from "../workers/worker-queries.js";
+import {ask} from "../workers/ask.js";
 
 /**
  * The approved plan also becomes the baseline, so that every page shows what has changed since. The button does nothing
@@ -14,7 +14,7 @@ export function createApproveButton(input: ScenarioInput, className = ""): HTMLB
     const store = await getScenarioStore();
     if (store.value !== input) return;
     button.ariaBusy = "true";
-    const changes = await requestApproval(input).finally(() => button.removeAttribute("aria-busy"));
+    const changes = await ask("approval", input).finally(() => button.removeAttribute("aria-busy"));
     if (store.value !== input) return;
 
     const {owned: _owned, ...approved} = {...input, ...changes};

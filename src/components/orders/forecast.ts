@@ -1,21 +1,13 @@
 // Gives the Orders page its forecast, and renders its heading, its chart and its export button.
 
 import type {OrdersForecast} from "../../lib/analyses/queries/orders.js";
-import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {renderCapacityChart} from "../capacity-chart.js";
 import {createButton, dimElementWhenStale, el} from "../dom.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
 import {isCurrentScenario} from "../page-scenario.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
-import {getTodayIsoDate} from "../state/today.js";
-import {sendWebWorkerQuery} from "../workers/worker-queries.js";
-import {forecaster} from "../workers.js";
 
 export type OrdersResult = BackgroundCalculationResult<OrdersForecast>;
-
-export function requestOrdersForecast(input: ScenarioInput): Promise<OrdersForecast> {
-  return sendWebWorkerQuery(forecaster, "orders", input, {type: "orders", today: getTodayIsoDate()});
-}
 
 export function renderOrdersHeading(result: OrdersResult | undefined): HTMLElement {
   if (!result) return el("span", {"aria-busy": "true"}, "Calculating the next order…");

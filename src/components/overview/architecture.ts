@@ -20,7 +20,7 @@ import {
 import {describeBomLineSizes, formatMachineCount, getMachineNoun, sumBomLines} from "../../lib/analyses/bom/groups.js";
 import {describeTiersOmittedByInstaller} from "../../lib/analyses/bom/installer-support.js";
 import {getBomTierToggleState, switchableBomTierIds} from "../../lib/analyses/bom/switches.js";
-import {describeBomTierPrice} from "../../lib/analyses/offers/price-change.js";
+import type {Offer} from "../../lib/analyses/designs/offers/offer.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {formatCount, formatNumber, formatPercent} from "../../lib/common/text/format.js";
@@ -43,7 +43,6 @@ import {downloadFile, formatDownloadFileName} from "../files.js";
 import {changeScenario} from "../page-scenario.js";
 import {patchChildren} from "../patch.js";
 import {type BackgroundCalculationResult, buildBomInCurrency, type PlanRenderContext} from "../state/live-plan.js";
-import type {BomTierOffers} from "../workers/worker-queries.js";
 
 /**
  * The inputs of the architecture diagram: the plan to draw (`live`), the plan to highlight changes against
@@ -52,14 +51,14 @@ import type {BomTierOffers} from "../workers/worker-queries.js";
 export interface ArchitectureDiagramInputPlans {
   readonly live: PlanRenderContext;
   readonly baseline: PlanRenderContext;
-  readonly offers: BackgroundCalculationResult<BomTierOffers> | undefined;
+  readonly offers: BackgroundCalculationResult<readonly Offer[]> | undefined;
 }
 
 interface Diagram {
   readonly live: PlanRenderContext;
   readonly bom: Bom;
   readonly before: Bom;
-  readonly offers: BackgroundCalculationResult<BomTierOffers> | undefined;
+  readonly offers: BackgroundCalculationResult<readonly Offer[]> | undefined;
   readonly blastRadius: RegionBlastRadius | undefined;
   readonly onSelectRegion: (name: string) => void;
 }
@@ -363,8 +362,8 @@ function renderPriceNote(tier: BomTierId, {live, bom, offers}: Diagram): HTMLEle
 
   const {lockedBecause} = getBomTierToggleState(tier, live.plan, bom);
   if (lockedBecause) return el("small", "", lockedBecause);
-  const offer = offers?.value.tiers[tier];
-  const price = offer && offers.value.current && describeBomTierPrice(offer, offers.value.current, offers.catalog);
+  const offer = offers?.value.find(({id}) => id === tier);
+  const price = offer && [offer.price, offer.note].filter(Boolean).join(", ");
   const poolLabel = tier === "etcd" ? "Isolates disk I/O and node failures" : "Optional dedicated nodes";
   const label = clusterTiers.includes(tier) ? poolLabel : "Optional";
   const note = el("small", "", price ? `${label}: ${convertDollarAmountsInText(price, bom.currency)}` : label);

@@ -1,6 +1,6 @@
 // Creates the Overview's button that adds a canary management cluster.
 
-import type {PlannerQueryResults} from "../../lib/analyses/queries/protocol.js";
+import type {Offer} from "../../lib/analyses/designs/offers/offer.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {createApplyButton} from "../designs/apply-button.js";
 import {dimElementWhenStale} from "../dom.js";
@@ -12,9 +12,9 @@ export function createAddCanaryClusterButton({
   value: canary,
   currency,
   input
-}: BackgroundCalculationResult<PlannerQueryResults["canary"]>): HTMLElement | string {
+}: BackgroundCalculationResult<Offer | undefined>): HTMLElement | string {
   if (!canary) return "";
-  const text = convertDollarAmountsInText(canary.text, currency);
+  const text = convertDollarAmountsInText(canary.label, currency);
   return dimElementWhenStale(
     createApplyButton(text, "canary management cluster", canary.changes, input),
     isCurrentScenario(input)

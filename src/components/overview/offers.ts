@@ -1,23 +1,22 @@
-// Renders the Overview's one-line offers: a clearly cheaper design, and a larger start that avoids an early scale-out.
+// Renders the Overview's one-line offer of a clearly cheaper design.
 
-import type {DesignOffer} from "../../lib/analyses/search/offers.js";
+import type {Offer} from "../../lib/analyses/designs/offers/offer.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {createApplyButton} from "../designs/apply-button.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import {isCurrentScenario} from "../page-scenario.js";
-import type {PlanRenderContext} from "../state/live-plan.js";
+import type {BackgroundCalculationResult} from "../state/live-plan.js";
 
-/** Renders an offer with a button that applies it, or returns "" if there is none. */
-export function renderDesignOffer(
-  result: PlanRenderContext | undefined,
-  offer: DesignOffer | null | undefined
-): HTMLElement | string {
-  if (!result || !offer) return "";
+/** Renders the offer with a button that applies it, or returns "" if there is none. */
+export function renderDesignOffer(result: BackgroundCalculationResult<Offer | null> | undefined): HTMLElement | string {
+  if (!result?.value) return "";
 
-  const button = createApplyButton(offer.label, offer.label, offer.changes, result.input, "text-link");
-  const effect = convertDollarAmountsInText(offer.effect, result.currency);
-  return dimElementWhenStale(
-    el("p", "design-offer screen-only", button, ` ${effect}.`),
-    isCurrentScenario(result.input)
-  );
+  const {
+    value: {label, note, changes},
+    input,
+    currency
+  } = result;
+  const button = createApplyButton(label, label, changes, input, "text-link");
+  const effect = convertDollarAmountsInText(note, currency);
+  return dimElementWhenStale(el("p", "design-offer screen-only", button, ` ${effect}.`), isCurrentScenario(input));
 }

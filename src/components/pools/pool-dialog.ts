@@ -5,10 +5,8 @@ import type {BomTierId} from "../../lib/inputs/tiers/registry.js";
 import {createButton, el} from "../dom.js";
 import {getScenarioStore} from "../page-scenario.js";
 import {loadPricesAndComputePlan} from "../state/live-plan.js";
-import {requestPoolP90} from "../workers/range-queries.js";
-import {requestPoolOutlook} from "../workers/worker-queries.js";
-import type {PoolTableState} from "./pool-table.js";
-import {createPoolTable} from "./pool-table.js";
+import {ask} from "../workers/ask.js";
+import {createPoolTable, type PoolTableState} from "./pool-table.js";
 
 let dialog: HTMLDialogElement | undefined;
 
@@ -32,11 +30,11 @@ export async function openPoolDialog(tier: BomTierId): Promise<void> {
     const live = await loadPricesAndComputePlan(store.catalog, input);
     if (input !== store.value) return;
     table.show({live, outlook, simulation});
-    requestPoolOutlook(input).then((value) => {
+    ask("pools", input).then((value) => {
       outlook = {...live, value};
       if (input === store.value) table.show({live, outlook, simulation});
     });
-    requestPoolP90(input).then((value) => {
+    ask("poolP90", input).then((value) => {
       simulation = {...live, value};
       if (input === store.value) table.show({live, outlook, simulation});
     });

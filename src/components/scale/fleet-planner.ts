@@ -12,9 +12,7 @@ import {memoizeByValue} from "../../lib/common/engine/memoize-by-value.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
-import {getTodayIsoDate} from "../state/today.js";
-import {sendWebWorkerQuery} from "../workers/worker-queries.js";
-import {forecaster, scaleMapWebWorkerQueues} from "../workers.js";
+import {ask} from "../workers/ask.js";
 
 /**
  * The number of fleets per Web Worker request. Small batches keep both workers busy and let outdated work stop early.
@@ -55,14 +53,10 @@ export class PlanSummaryCacheByFleetSize {
   /** Plans the fleets that are not cached yet. It stops early if the signal aborts. */
   async plan(fleets: readonly ScaleMapFleetSize[], {channel, isPriced, signal}: PlanOptions): Promise<void> {
     const waiting = fleets.filter((fleet) => !this.lookUp(fleet, isPriced));
-    const running = scaleMapWebWorkerQueues.map(async (worker) => {
+    const running = (["forecast", "offers"] as const).map(async (worker) => {
       while (waiting.length && !signal?.aborted) {
         const batch = waiting.splice(0, BATCH_SIZE).map(({clusters, machines}) => ({clusters, machines}));
-        const summaries = await sendWebWorkerQuery(worker, channel, this.#settings, {
-          type: "fleets",
-          fleets: batch,
-          isPriced
-        });
+        const summaries = await ask("fleets", this.#settings, {args: [batch, isPriced], channel, worker});
         this.#remember(summaries);
       }
     });
@@ -88,5 +82,5 @@ const getCachesOfCatalog = memoize((_catalog: Catalog) =>
 
 /** Requests the fleet and the management clusters in each month of the forecast from a Web Worker. */
 export function computeMonthlySizingSummaries(input: ScenarioInput): Promise<MonthlyManagementPlaneSize[]> {
-  return sendWebWorkerQuery(forecaster, "path", input, {type: "path", today: getTodayIsoDate()});
+  return ask("path", input);
 }

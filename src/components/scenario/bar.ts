@@ -13,8 +13,9 @@ import {resolvePlatformId} from "../../lib/model/demand/platform.js";
 import type {FleetSizeSliderMode} from "../../lib/model/plan/design-zones.js";
 import {createButton, createSegmentedControl, el, setText} from "../dom.js";
 import {reportLoadFailure} from "../load-failure.js";
+import {openOtherPlan} from "../state/live-plan.js";
 import type {ScenarioStore} from "../state/store.js";
-import {requestClustersWithinBudget, requestManagementClusterCountRanges} from "../workers/worker-queries.js";
+import {ask} from "../workers/ask.js";
 import {createFleetSizeSlider, type FleetSizeSlider} from "./slider.js";
 
 /**
@@ -57,7 +58,7 @@ function createPresetButtons(store: ScenarioStore, onApply: () => void) {
     const next = applyScenarioPreset(store.value, preset.input);
     const message = `Loaded the ${preset.label} example fleet.`;
     if (store.example) store.replaceWithBaseline(next, preset.input, message);
-    else store.replace(next, message);
+    else openOtherPlan(store, next, message);
     onApply();
   });
   const show = (scenario: Scenario) => {
@@ -175,11 +176,11 @@ function createFleetSliders(store: ScenarioStore, editField: (key: FieldKey) => 
       const fleet = getSmallestEquivalentFleet(completeScenario(input, catalog), kind);
       const zones = input.classes?.length
         ? []
-        : await requestManagementClusterCountRanges({...input, ...fleet}, kind, range);
+        : await ask("zones", {...input, ...fleet}, {args: [kind, range], channel: kind});
       if (input === store.value && range === slider.range()) slider.showZones(zones);
     };
     const markBudget = async () => {
-      const limit = await requestClustersWithinBudget(input);
+      const limit = typeof input.budget === "number" ? await ask("budgetClusters", input) : undefined;
       if (input === store.value) clusters.showBudget(limit);
     };
     Promise.all([

@@ -18,6 +18,7 @@ import {
   readUploadedText
 } from "../files.js";
 import {printCompletePage} from "../print.js";
+import {openOtherPlan} from "../state/live-plan.js";
 import {loadCatalogWithPrices} from "../state/prices.js";
 import {readBrowserStorage} from "../state/storage.js";
 import type {ScenarioStore} from "../state/store.js";
@@ -52,7 +53,7 @@ export function createFileMenu(
     ...(lastLink ? [createButton("Restore last plan", restoreLast)] : []),
     createButton("Print or save as PDF", printCompletePage),
     createButton("Redo", () => store.redo()),
-    createButton("Reset all settings", () => store.replace({}, "All settings were reset."))
+    createButton("Reset all settings", () => openOtherPlan(store, {}, "All settings were reset."))
   );
 }
 

@@ -75,9 +75,7 @@ export function createOverridesPopover(store: ScenarioStore): HTMLElement {
     if (!notes.size) return;
 
     const input = store.value;
-    const ids = await import("../workers/worker-queries.js")
-      .then(({requestIneffectiveOverrides}) => requestIneffectiveOverrides(input))
-      .catch(() => []); // If the check fails, no override is marked until the next change repeats it.
+    const ids = await import("../workers/ask.js").then(({ask}) => ask("ineffectiveOverrides", input)).catch(() => []); // If the check fails, no override is marked until the next change repeats it.
     if (input === store.value) markIneffective(ids);
   }
 

@@ -21,10 +21,8 @@ import {registerDisplayedPlan} from "../explain.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
 import {createScenarioChangeButton} from "../page-scenario.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
-import {getTodayIsoDate} from "../state/today.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
-import {sendWebWorkerQuery} from "../workers/worker-queries.js";
-import {forecaster} from "../workers.js";
+import {ask} from "../workers/ask.js";
 
 type Forecasts = BackgroundCalculationResult<BySizingMethod<OverviewPageGrowthForecast>> | undefined;
 
@@ -35,8 +33,7 @@ type Forecasts = BackgroundCalculationResult<BySizingMethod<OverviewPageGrowthFo
 export async function forecastGrowthPerSizingMethod(
   input: ScenarioInput
 ): Promise<BySizingMethod<OverviewPageGrowthForecast>> {
-  const forecast = (basis: "guide" | "demand") =>
-    sendWebWorkerQuery(forecaster, basis, {...input, basis}, {type: "forecast", today: getTodayIsoDate()});
+  const forecast = (basis: "guide" | "demand") => ask("forecast", {...input, basis}, {channel: basis});
   const [guide, calculated] = await Promise.all([forecast("guide"), forecast("demand")]);
   return {guide, calculated};
 }

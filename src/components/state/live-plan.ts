@@ -7,6 +7,7 @@ import {memoizeByValue} from "../../lib/common/engine/memoize-by-value.js";
 import {type Currency, getDisplayCurrency} from "../../lib/common/text/currency.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import type {ScenarioChanges} from "../../lib/inputs/scenario/forms/form.js";
 import {type Plan, plan} from "../../lib/model/plan/plan.js";
 import {reportLoadFailure} from "../load-failure.js";
 import {createGeneratorFromScenarioStore, getScenarioStore} from "../page-scenario.js";
@@ -82,15 +83,36 @@ export interface BackgroundCalculationResult<Value> extends PlanRenderContext {
 export function recomputeOnScenarioChange<Value>(
   compute: (input: ScenarioInput) => Promise<Value>,
   source: "value" | "baseline" = "value"
-): AsyncGenerator<BackgroundCalculationResult<Value> | undefined | Promise<never>> {
-  return createGeneratorFromScenarioStore((store, notify) => {
+): Results<Value> {
+  return createGeneratorFromScenarioStore((store, notify, signal) => {
+    let shown: ScenarioInput | undefined;
     const computeWithPlan = async (input: ScenarioInput) => {
       const [value, live] = await Promise.all([compute(input), loadPricesAndComputePlan(store.catalog, input)]);
+      if (input === store[source]) shown = input;
       return {...live, value};
     };
+
     notify(undefined);
-    followScenario(store, source, computeWithPlan, notify);
+    onOtherPlan(store, () => shown !== store[source] && notify(undefined));
+    followScenario(store, source, computeWithPlan, notify, signal);
   });
+}
+
+/** The results of a slow calculation. A value is `undefined` until the plan that the user opened has one. */
+export type Results<Value> = AsyncGenerator<BackgroundCalculationResult<Value> | undefined | Promise<never>>;
+
+const otherPlanListeners = new Set<() => void>();
+
+/** Calls `listener` when the user opens a different plan. An edit only dims the old figures, but these must go. */
+export function onOtherPlan(store: ScenarioStore, listener: () => void): void {
+  store.on("baseline", listener);
+  otherPlanListeners.add(listener);
+}
+
+/** Replaces the scenario with a different plan, and keeps the baseline. */
+export function openOtherPlan(store: ScenarioStore, input: ScenarioChanges, message: string): void {
+  store.replace(input, message);
+  for (const listener of otherPlanListeners) listener();
 }
 
 /**
@@ -101,10 +123,13 @@ function followScenario<Result>(
   store: ScenarioStore,
   source: "value" | "baseline",
   compute: (input: ScenarioInput) => Promise<Result>,
-  notify: (result: Result | Promise<never>) => void
+  notify: (result: Result | Promise<never>) => void,
+  signal?: AbortSignal
 ): void {
   let needsRetry = false;
   const update = async () => {
+    if (signal?.aborted) return;
+
     const input = store[source];
     needsRetry = false;
     try {

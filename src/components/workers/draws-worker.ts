@@ -1,14 +1,14 @@
 // Runs planner queries in a web worker. The first message that it receives holds the URLs of the data tables.
 
 import type {DataFiles} from "../../data/data-files.js";
-import type {PlannerQuery, PlannerQueryInputs} from "../../lib/analyses/queries/protocol.js";
 import type {PlannerQueryService} from "../../lib/analyses/queries/service.js";
+import type {QueryMessage} from "../../lib/analyses/queries/table.js";
 import type {WebWorkerResponse} from "./worker-queue.js";
 
 type WorkerRequest =
   | {readonly catalog: string; readonly books: Readonly<Record<string, string>>}
   | {readonly cancel: true}
-  | {readonly setting: PlannerQueryInputs; readonly question: PlannerQuery};
+  | QueryMessage;
 
 let service: Promise<PlannerQueryService> | undefined;
 
@@ -20,11 +20,10 @@ const cancellation = new Error("The request was canceled");
 let isCanceled = false;
 let lastPause = 0;
 
-/** Reports a calculation's progress, and pauses it so that a request to cancel it can arrive. */
-async function reportProgress(progress: number): Promise<void> {
+/** Pauses a calculation, so that a request to cancel it can arrive. */
+async function pause(): Promise<void> {
   if (performance.now() - lastPause < PAUSE_INTERVAL_MS) return;
 
-  reply({progress});
   await new Promise((resolve) => setTimeout(resolve));
   lastPause = performance.now();
   if (isCanceled) throw cancellation;
@@ -48,7 +47,7 @@ addEventListener("message", async ({data}: MessageEvent<WorkerRequest>) => {
 
   try {
     if (!service) throw new Error("the worker was not told where its tables are");
-    reply({answer: await (await service).answer(data.setting, data.question, reportProgress)});
+    reply({answer: await (await service).answer(data, pause)});
   } catch (error) {
     if (error === cancellation) reply({isCanceled: true});
     else reply({problem: error instanceof Error ? error.message : String(error)});

@@ -1,7 +1,7 @@
 // Starts the shared Web Workers while the page's own code is still loading. A worker cannot start while the main thread
 // is busy, so one that is created with the first plan would wait until that plan has rendered.
 
-import {comparer, forecaster} from "../workers.js";
+import {workers} from "../workers.js";
 
-forecaster.preload();
-comparer.preload();
+workers.forecast.preload();
+workers.offers.preload();

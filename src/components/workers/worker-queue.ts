@@ -9,16 +9,13 @@ interface Job {
   readonly answer: Promise<unknown>;
   readonly resolve: (answer: unknown) => void;
   readonly reject: (error: Error) => void;
-  onProgress?: ((fraction: number) => void) | undefined;
+  /** Jobs with a lower rank run first. */
+  readonly rank: number;
   isCanceled?: boolean;
 }
 
-/** A Web Worker's response to a request: any number of progress reports, and then a result, an error or a cancellation. */
-export type WebWorkerResponse =
-  | {readonly progress: number}
-  | {readonly answer: unknown}
-  | {readonly problem: string}
-  | {readonly isCanceled: true};
+/** A Web Worker's response to a request: a result, an error or a cancellation. */
+export type WebWorkerResponse = {readonly answer: unknown} | {readonly problem: string} | {readonly isCanceled: true};
 
 /**
  * How long a superseded request may keep running before its Web Worker is restarted. Restarting is slow, so it is
@@ -31,9 +28,9 @@ const ABANDON_AFTER_MS = 1_500;
  */
 export class WebWorkerRequestQueue {
   readonly #start: () => Worker;
-  readonly #urgentChannels: readonly string[];
   readonly #waiting = new Map<string, Job>();
   readonly #answers: ResultCache;
+  readonly #idleListeners: (() => void)[] = [];
   #worker: Worker | undefined;
   #running: Job | undefined;
   #abandonTimer: NodeJS.Timeout | undefined;
@@ -41,19 +38,17 @@ export class WebWorkerRequestQueue {
   /**
    * Creates an empty queue.
    * @param start creates the Web Worker
-   * @param urgentChannels the names of the request channels to serve first, highest priority first
    * @param answers the cache of results, which several queues can share
    */
-  constructor(start: () => Worker, urgentChannels: readonly string[] = [], answers = new ResultCache()) {
+  constructor(start: () => Worker, answers = new ResultCache()) {
     this.#answers = answers;
-    this.#urgentChannels = urgentChannels;
     this.#start = start;
   }
 
   /**
    * Queues a request, replacing any that is waiting on the same channel. A replaced request's promise never settles.
    */
-  request(channel: string, message: object, onProgress?: Job["onProgress"]): Promise<unknown> {
+  request(channel: string, message: object, rank = 0): Promise<unknown> {
     const key = JSON.stringify(message);
     const waiting = this.#waiting.get(channel);
     if (waiting?.key === key) return waiting.answer;
@@ -66,7 +61,7 @@ export class WebWorkerRequestQueue {
       this.#abandonTimer = setTimeout(() => this.#restart(), ABANDON_AFTER_MS);
     }
 
-    const job = {...createJob(channel, key, message), onProgress};
+    const job = createJob(channel, key, message, rank);
     this.#waiting.set(channel, job);
     queueMicrotask(() => this.#runNext()); // The same event may still send a more urgent request.
     return job.answer;
@@ -81,6 +76,14 @@ export class WebWorkerRequestQueue {
     this.#worker?.postMessage({cancel: true});
   }
 
+  /** Resolves once no request is running or waiting. */
+  whenIdle(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#idleListeners.push(resolve);
+      this.#runNext();
+    });
+  }
+
   /** Starts the Web Worker ahead of the first request. */
   preload(): void {
     this.#worker ??= this.#startWorker();
@@ -88,9 +91,12 @@ export class WebWorkerRequestQueue {
 
   #runNext(): void {
     if (this.#running) return;
-    const urgent = this.#urgentChannels.flatMap((channel) => this.#waiting.get(channel) ?? []);
-    const [job] = [...urgent, ...this.#waiting.values()];
-    if (!job) return;
+    const [job] = [...this.#waiting.values()].sort((a, b) => a.rank - b.rank);
+    if (!job) {
+      for (const resolve of this.#idleListeners.splice(0)) resolve();
+      return;
+    }
+
     this.#waiting.delete(job.channel);
 
     if (this.#answers.has(job.key)) {
@@ -105,10 +111,7 @@ export class WebWorkerRequestQueue {
 
   #startWorker(): Worker {
     const worker = this.#start();
-    worker.onmessage = ({data}: MessageEvent<WebWorkerResponse>) => {
-      if (!("progress" in data)) this.#finish(data);
-      else if (!this.#running?.isCanceled) this.#running?.onProgress?.(data.progress);
-    };
+    worker.onmessage = ({data}: MessageEvent<WebWorkerResponse>) => this.#finish(data);
     worker.onerror = () => this.#finish({problem: "The calculation could not be loaded"});
     return worker;
   }
@@ -140,11 +143,11 @@ export class WebWorkerRequestQueue {
   }
 }
 
-function createJob(channel: string, key: string, message: object): Job {
+function createJob(channel: string, key: string, message: object, rank: number): Job {
   let resolve: Job["resolve"] = () => {};
   let reject: Job["reject"] = () => {};
   const answer = new Promise((...settle) => {
     [resolve, reject] = settle;
   });
-  return {channel, key, message, answer, resolve, reject};
+  return {channel, key, message, rank, answer, resolve, reject};
 }

@@ -4,7 +4,7 @@ import type {LoadRanges} from "../../lib/analyses/risk/load-ranges.js";
 import type {WorkloadClusterDataTables} from "../../lib/analyses/workload/figures.js";
 import {reportLoadFailure} from "../load-failure.js";
 import {createGeneratorFromScenarioStore} from "../page-scenario.js";
-import {requestWorkloadClusterRanges} from "../workers/range-queries.js";
+import {ask} from "../workers/ask.js";
 import type {WorkloadClusterSizingReport} from "./analysis.js";
 
 /** The simulated ranges of `cluster`. They are outdated once the page shows another report. */
@@ -29,7 +29,7 @@ export function createWorkloadClusterSimulator(): WorkloadClusterSimulator {
   const simulate: WorkloadClusterSimulator["simulate"] = (cluster, {workloadFigures, workloadLimits}) => {
     latest = cluster;
     const workload = {settings: cluster.settings, reference: {workloadFigures, workloadLimits}};
-    requestWorkloadClusterRanges(cluster.input, workload).then(
+    ask("ranges", cluster.input, {args: [workload]}).then(
       (ranges) => cluster === latest && notify({...ranges, cluster}),
       (error) => {
         if (!reportLoadFailure(error)) throw error;

@@ -1,4 +1,4 @@
-// Summarizes the BOM by tier, and quotes the cost of optional tiers by planning them and comparing.
+// Summarizes the BOM by tier, with what each optional tier adds to today's plan. A tier's price comes from its offer.
 
 import {greatest, min} from "d3-array";
 import {roundToCents} from "../common/engine/formula-compiler.js";
@@ -133,4 +133,19 @@ export function diffPlans(before: Plan, after: Plan): HardwareAndCostDifference 
     objectTB: after.totals.objectTB.plan - before.totals.objectTB.plan,
     month: after.cost && before.cost && roundToCents(after.cost.month.plan - before.cost.month.plan)
   };
+}
+
+/** Describes a change in hardware, such as "3 nodes and 6 vCPU" or "2 nodes (frees 32 GiB RAM)". */
+export function describeHardwareChange(
+  {nodes, vcpu, memoryGiB, objectTB}: Omit<HardwareAndCostDifference, "month">,
+  catalog: Catalog
+): string {
+  const [added, freed] = [1, -1].map((sign) => {
+    const amounts = Object.entries({nodes, vcpu, memoryGiB, objectTB}).map(([key, amount]) => [
+      key,
+      Math.max(0, sign * amount)
+    ]);
+    return formatMessage(catalog, "added", Object.fromEntries(amounts));
+  });
+  return formatMessage(catalog, "added-and-freed", {added, freed});
 }

@@ -207,6 +207,6 @@ function chunk<Item>(items: readonly Item[], size: number): Item[][] {
   );
 }
 
-function escapeXml(content: string): string {
+export function escapeXml(content: string): string {
   return content.replace(/[<>&"]/g, (character) => `&#${character.charCodeAt(0)};`);
 }

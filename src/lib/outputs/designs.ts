@@ -3,7 +3,7 @@
 import {describeDesignVerdict} from "../analyses/designs/assessment/assess.js";
 import {describeBudgetCoverage} from "../analyses/designs/assessment/budget.js";
 import {formatMinutes, type RequirementMiss} from "../analyses/designs/assessment/requirements.js";
-import type {Saving} from "../analyses/designs/offers/savings.js";
+import type {Offer} from "../analyses/designs/offers/offer.js";
 import type {DesignReport} from "../analyses/designs/report.js";
 import type {RankedDesign} from "../analyses/designs/search.js";
 import {type Currency, convertDollarAmountsInText, formatUsdInCurrency} from "../common/text/currency.js";
@@ -24,16 +24,11 @@ export function formatMissedRequirements(misses: readonly RequirementMiss[], cur
   );
 }
 
-function formatWaysToSave(
-  savings: readonly Saving[],
-  months: number,
-  currency: Currency,
-  given: ScenarioInput
-): string {
-  const describe = ({label, tradeOff, savingUsd, changes}: Saving) =>
+function formatWaysToSave(savings: readonly Offer[], months: number, currency: Currency, given: ScenarioInput): string {
+  const describe = ({label, note, addedUsd, changes}: Offer) =>
     [
-      `${formatUsdInCurrency(savingUsd, currency)}: ${label} (${formatFlagsForText(changes, given)}).`,
-      tradeOff && `${convertDollarAmountsInText(tradeOff, currency)}.`
+      `${formatUsdInCurrency(-addedUsd, currency)}: ${label} (${formatFlagsForText(changes, given)}).`,
+      note && `${convertDollarAmountsInText(note, currency)}.`
     ]
       .join(" ")
       .trim();
@@ -108,14 +103,31 @@ export function buildDesignsJson(
   return {
     schema: "headroom.designs/1",
     ...rest,
-    designs: designs.map(withFlags),
+    designs: designs.map(({tcoParts: _, ...design}) => withFlags(design)),
     relaxations: relaxations.map(withFlags),
-    savings: savings.map(withFlags),
+    savings: savings.map(toReleasedSaving).map(withFlags),
     withinBudget: withinBudget && withFlags(withinBudget),
-    cheaperDesign: cheaperDesign && withFlags(cheaperDesign),
+    cheaperDesign: cheaperDesign && withFlags(toReleasedOffer(cheaperDesign)),
     largerStart: null
   };
 }
+
+const toReleasedSaving = ({id, label, note, changes, design, addedUsd}: Offer) => ({
+  id,
+  label,
+  tradeOff: note,
+  changes,
+  tco: design.tco,
+  savingUsd: -addedUsd
+});
+
+const toReleasedOffer = ({label, note, changes, design, addedUsd}: Offer) => ({
+  label,
+  effect: note,
+  changes,
+  tco: design.tco,
+  addedUsd
+});
 
 /** Returns a design as one flat row. */
 function toDesignRow(design: RankedDesign, index: number, given: ScenarioInput) {

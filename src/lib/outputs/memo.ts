@@ -2,10 +2,12 @@
 
 import {type DecisionMemo, summarizeSelectedPlan} from "../analyses/compare/memo.js";
 import {buildDecisionMemoTable} from "../analyses/compare/option-rows.js";
+import type {LayoutComparison} from "../analyses/designs/comparison.js";
 import {buildCostSummaryRows} from "../analyses/growth/money.js";
 import {convertDollarAmountsInText, formatUsdInCurrency, getDisplayCurrency} from "../common/text/currency.js";
 import {BYTE_ORDER_MARK, type CsvCell, formatCsvLine} from "../common/text/format.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
+import {buildLayoutCells} from "./layouts.js";
 
 /**
  * Converts a decision memo, which compares plan options and records the selected one, to rows of spreadsheet cells.
@@ -18,7 +20,8 @@ export function buildDecisionMemoSpreadsheetRows(
   reason: string,
   catalog: Catalog,
   budget?: number,
-  editedDecision?: string
+  editedDecision?: string,
+  layouts?: LayoutComparison
 ): CsvCell[][] {
   const {title, date, options, selected, fleet, warnings, excludedCosts, risks, openIssues, assumptions, prices} = memo;
   const {plan, money} = options[selected] ?? {};
@@ -38,6 +41,7 @@ export function buildDecisionMemoSpreadsheetRows(
     ["Option", ...options.map(({letter, name}) => `${letter.toUpperCase()}: ${name}`)],
     ...rows.map(({name, values, isMoney}) => [isMoney ? `${name}, ${currency.code}` : name, ...values]),
     [],
+    ...(layouts ? [...buildLayoutCells(layouts, currency), []] : []),
     ...excludedCosts.map((text) => ["Excluded cost", convert(text)]),
     ...risks.map((text, index) => [`Risk ${index + 1}`, convert(text)]),
     [],

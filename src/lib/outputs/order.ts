@@ -14,6 +14,7 @@ import {
   SWITCHES_PER_SERVER
 } from "../analyses/bom/purchases.js";
 import {describeVmManagerSize, listUnpricedRegionalVmManagers} from "../analyses/bom/vm-managers.js";
+import {describeTierPrice} from "../analyses/designs/offers/components.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {buildCostSummaryRows, listHardwareBoughtForGrowth, nameDepreciatedAssets} from "../analyses/growth/money.js";
 import {formatScheduleRegion, isVmOnServer, type OrderItem} from "../analyses/growth/orders/item.js";
@@ -50,8 +51,7 @@ import {findNumericPerformanceTarget} from "../model/demand/targets.js";
 import {subtractLeadTime} from "../model/fleet/projection.js";
 import type {Plan} from "../model/plan/plan.js";
 import {describePurchasedHardware, formatUpfrontAndMonthlyPayments} from "../notices/headline.js";
-import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../notices/tier-quote.js";
-import {listDisabledOptionalBomTiers} from "../notices/tiers.js";
+import {describeHardwareChange, listDisabledOptionalBomTiers} from "../notices/tiers.js";
 import {describeWorkloadLicenses} from "../notices/workload-licenses.js";
 import {formatAmortizationNote} from "./cost-lines.js";
 import {buildAdditionRows, buildCloudGrowthRows, toRunningCostRow} from "./order-additions.js";
@@ -290,16 +290,15 @@ export function buildPurchaseOrderRows(
       orderBy: later.orderBy,
       neededBy: later.neededBy
     }));
-  const optionalRows = listDisabledOptionalBomTiers(plan, catalog).map(({name, added, why}) => ({
+  const optionalRows = listDisabledOptionalBomTiers(plan, catalog).map((tier) => ({
     ...row("other", "list/option", {
-      name,
-      added: describeHardwareChange(added, catalog),
-      outcome: describeTierCostIfFreeOrCheaper(added.month, plan, catalog),
-      usd: Math.round(added.month ?? 0),
-      why
+      name: tier.name,
+      added: describeHardwareChange(tier.added, catalog),
+      price: describeTierPrice(tier, forecast),
+      why: tier.why
     }),
     quantity: 0,
-    unitPrice: added.month ?? 0,
+    unitPrice: tier.added.month ?? 0,
     month: 0,
     upfront: 0
   }));

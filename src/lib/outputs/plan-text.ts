@@ -15,9 +15,10 @@ import {describeTiersOmittedByInstaller} from "../analyses/bom/installer-support
 import {describeEtcdDiskTargets, describePrerequisites} from "../analyses/bom/prerequisites.js";
 import {isHardwarePurchase, listPurchases} from "../analyses/bom/purchases.js";
 import {findForecastMisses, findRequirementMisses} from "../analyses/designs/assessment/requirements.js";
-import {offerCanary, offerOtherMetricsStore} from "../analyses/designs/offers/components.js";
+import {describeTierPrice, offerCanary, offerOtherMetricsStore} from "../analyses/designs/offers/components.js";
 import {describeNkpClusterGuidance} from "../analyses/designs/offers/nkp-guidance.js";
 import {forecastRemainingCapacity} from "../analyses/growth/capacity-table.js";
+import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {buildForecastHeadline, describeFleetGrowth} from "../analyses/growth/headline.js";
 import {findExtraHostPurchase} from "../analyses/growth/money.js";
 import {getOrder} from "../analyses/growth/orders/schedule.js";
@@ -28,7 +29,6 @@ import {
   formatNumber,
   formatPercent,
   formatToAboutThreeDigits,
-  formatUsdDelta,
   joinParagraphs,
   lowerFirst
 } from "../common/text/format.js";
@@ -64,8 +64,7 @@ import {
 } from "../notices/headline.js";
 import {buildQuotaTableRows, type QuotaTableRow} from "../notices/open-quotas.js";
 import {listNotices} from "../notices/plan-notices.js";
-import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../notices/tier-quote.js";
-import {listDisabledOptionalBomTiers} from "../notices/tiers.js";
+import {describeHardwareChange, listDisabledOptionalBomTiers} from "../notices/tiers.js";
 import {formatMissedRequirements} from "./designs.js";
 import {formatFlagsForText} from "./flags-to-add.js";
 import {formatPurchasesSection} from "./purchases.js";
@@ -248,7 +247,7 @@ function formatDetails(
         wrapText(convert(describeExistingHostCapacityCheck(existingHosts, plan.scenario, catalog)))
       ),
     requirementsSection(plan),
-    optionalTiersSection(plan, catalog, bom.currency, given),
+    optionalTiersSection(plan, catalog, bom.currency, given, forecast),
     forecast &&
       formatTitledSection(
         "Other options",
@@ -293,22 +292,23 @@ function requirementsSection(plan: Plan): string {
   );
 }
 
-function optionalTiersSection(plan: Plan, catalog: Catalog, currency: Currency, given: ScenarioInput): string {
+function optionalTiersSection(
+  plan: Plan,
+  catalog: Catalog,
+  currency: Currency,
+  given: ScenarioInput,
+  forecast?: GrowthForecast
+): string {
   const tiers = listDisabledOptionalBomTiers(plan, catalog);
-  const rows = tiers.map(({name, added, input}) => [
-    name,
-    describeHardwareChange(added, catalog),
-    added.month === undefined
-      ? ""
-      : convertDollarAmountsInText(
-          describeTierCostIfFreeOrCheaper(added.month, plan, catalog) ?? formatUsdDelta(added.month),
-          currency
-        ),
-    formatFlagsForText(input, given)
+  const rows = tiers.map((tier) => [
+    tier.name,
+    describeHardwareChange(tier.added, catalog),
+    forecast?.money ? convertDollarAmountsInText(describeTierPrice(tier, forecast), currency) : "",
+    formatFlagsForText(tier.input, given)
   ]);
   return formatTitledSection(
     "Optional tiers (not included)",
-    formatTerminalTable(["TIER", "ADDS IN TOTAL", "AMORTIZED\nMONTHLY", "FLAG"], rows),
+    formatTerminalTable(["TIER", "ADDS IN TOTAL", "PRICE", "FLAG"], rows),
     formatBulletList(tiers.map(({name, why}) => `${name}: ${why}`)),
     tiers.filter(({added}) => added.month === 0).length > 1 &&
       "Each tier is priced separately. Adding several can require more hardware."
@@ -317,7 +317,7 @@ function optionalTiersSection(plan: Plan, catalog: Catalog, currency: Currency, 
 
 function listOtherOptions({scenario}: Plan, catalog: Catalog, today: string, given: ScenarioInput): string[] {
   return [offerOtherMetricsStore(scenario, catalog, today), offerCanary(scenario, catalog, today)].flatMap((offer) =>
-    offer ? `${offer.text} (${formatFlagsForText(offer.changes, given)}).` : []
+    offer ? `${offer.label} (${formatFlagsForText(offer.changes, given)}).` : []
   );
 }
 

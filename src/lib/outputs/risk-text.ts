@@ -4,7 +4,7 @@ import {
   getOutcomeUnitSuffix,
   hardwareAndCostOutcomeLabels,
   type SimulationOutcomeLabel
-} from "../analyses/queries/protocol.js";
+} from "../analyses/risk/outcomes.js";
 import type {MonteCarloReport} from "../analyses/risk/risk.js";
 import {getOutcomeValueInPlan, type OutcomeSensitivity} from "../analyses/risk/sensitivity.js";
 import type {Chance, Summary} from "../analyses/risk/summary.js";

@@ -1,7 +1,7 @@
 // Exports Monte Carlo results, their uncertain parameters and the sensitivity analysis as CSV.
 
-import {hardwareAndCostOutcomeLabels, type SimulationOutcomeLabel} from "../analyses/queries/protocol.js";
 import {getThreePointEstimate} from "../analyses/risk/distributions.js";
+import {hardwareAndCostOutcomeLabels, type SimulationOutcomeLabel} from "../analyses/risk/outcomes.js";
 import type {UncertainModelParameter} from "../analyses/risk/parameters.js";
 import type {MonteCarloReport} from "../analyses/risk/risk.js";
 import {getOutcomeValueInPlan, type OutcomeSensitivity} from "../analyses/risk/sensitivity.js";

@@ -2,8 +2,11 @@ import {describe, expect, test} from "vitest";
 import {offerBomTiers} from "../../../src/lib/analyses/designs/offers/components.js";
 import {countManageableClusters} from "../../../src/lib/model/plan/capacity.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
-import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../../../src/lib/notices/tier-quote.js";
-import {listDisabledOptionalBomTiers, summarizeBomTiers} from "../../../src/lib/notices/tiers.js";
+import {
+  describeHardwareChange,
+  listDisabledOptionalBomTiers,
+  summarizeBomTiers
+} from "../../../src/lib/notices/tiers.js";
 import {pricedCatalog} from "../../support/library.js";
 
 const onprem = await pricedCatalog("onprem");

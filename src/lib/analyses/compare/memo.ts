@@ -25,10 +25,14 @@ import {noticeCodesDuplicatingForecastActions} from "../../notices/sizing-notice
 import {describeInfeasibilityOrExceededLimit} from "../../notices/summary.js";
 import {findForecastMisses} from "../designs/assessment/requirements.js";
 import {explainWhyLayoutIsRuledOut} from "../designs/candidates/layouts.js";
+import type {LayoutComparison} from "../designs/comparison.js";
+import type {Offer} from "../designs/offers/offer.js";
 import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
+import {summarizeLargestFailures} from "../failure/largest.js";
 import {type FailureScope, failureScopes} from "../failure/losses.js";
 import {
   explainMissingNPlusOneRedundancy,
+  type FailureAnalysis,
   failureScopeLabels,
   findLargestBlastRadius,
   findWorstFailure,
@@ -40,7 +44,7 @@ import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
 import {type ForecastCostTotals, formatTcoLabel} from "../growth/money.js";
 import {type FormattedScenarioSettingGroup, listScenarioSettingsForPrintout} from "./assumptions.js";
 import {describePriceSource, findPriceBookMismatchWarning, type NamedPlanToCompare} from "./compare.js";
-import {describeRequestedDecision, type FailoverOffer, offerFailover} from "./decision.js";
+import {describeRequestedDecision, offerFailover} from "./decision.js";
 import {listLargestExcludedCosts} from "./excluded-costs.js";
 import {rankDecisionRisks, withoutInputHints} from "./risks.js";
 
@@ -95,7 +99,7 @@ export interface DecisionMemo {
   readonly warnings: readonly string[];
   readonly missesRequirements: boolean;
   /** The change that would add failover capacity, if the selected option has none. */
-  readonly failover: FailoverOffer | undefined;
+  readonly failover: Offer | undefined;
   /** What the readers are asked to approve, or "" if the option is infeasible, exceeds a limit or misses a requirement. */
   readonly decision: string;
   /** The largest costs that the totals leave out, largest first. */
@@ -115,13 +119,15 @@ const MAX_RISKS = 3;
 /**
  * Builds the decision memo for a set of plans, one of which is selected.
  *
+ * @param layouts the selected plan's layout table, which prices failover
  * @throws Error if `selected` is not the index of an option
  */
 export function buildDecisionMemo(
   compared: readonly CandidatePlan[],
   catalog: Catalog,
   today: Date,
-  selected = 0
+  selected = 0,
+  layouts?: LayoutComparison
 ): DecisionMemo {
   const date = today.toISOString().slice(0, 10);
   const options = compared.map((option): AnalyzedCandidatePlan => {
@@ -137,10 +143,16 @@ export function buildDecisionMemo(
   const problem = describeInfeasibilityOrExceededLimit(chosen.plan, catalog);
   const misses = findForecastMisses(chosen.forecast);
   const gap = misses.some(({requirement}) => requirement === "survive") ? "" : chosen.redundancyGap;
-  const failover = gap && !problem ? offerFailover(chosen.forecast) : undefined;
+  const failover = gap && !problem && layouts ? offerFailover(layouts, catalog) : undefined;
+  // The limits that a failover would exceed are for the appendix.
+  const briefGap =
+    gap &&
+    explainMissingNPlusOneRedundancy(analyzeZoneClusterAndRegionOutages(chosen.plan, chosen.catalog), catalog, {
+      namesLimits: false
+    });
   const warnings = chosen.obstacle
     ? []
-    : [...misses.map(({message}) => message), `${gap} ${failover?.text ?? ""}`.trim(), problem];
+    : [...misses.map(({message}) => message), `${briefGap} ${failover?.note ?? ""}`.trim(), problem];
   const risks = rankDecisionRisks(chosen.plan, chosen.forecast);
   const mixedPrices = findPriceBookMismatchWarning(compared, catalog)?.message;
   return {
@@ -155,7 +167,11 @@ export function buildDecisionMemo(
     decision: problem || misses.length ? "" : describeRequestedDecision(chosen.forecast, Boolean(chosen.redundancyGap)),
     excludedCosts: listLargestExcludedCosts(chosen.plan, chosen.catalog),
     risks: risks.slice(0, MAX_RISKS),
-    openIssues: [...listOpenIssues(chosen, risks), ...(mixedPrices ? [mixedPrices] : [])],
+    openIssues: [
+      ...(gap === briefGap ? [] : [gap]),
+      ...listOpenIssues(chosen, risks),
+      ...(mixedPrices ? [mixedPrices] : [])
+    ],
     assumptions: listScenarioSettingsForPrintout(scenario, catalog, date),
     prices: describePrices(chosen),
     dataVersion: catalog.version
@@ -177,7 +193,11 @@ const evaluate = memoize((plan: Plan, catalog: Catalog, today: string): Evaluati
     regionBlastRadius: findLargestBlastRadius(failure.rows, "region").clusterShare,
     redundancyGap: explainMissingNPlusOneRedundancy(failure, catalog),
     managedAfter: worst.filter(recoversWithoutRestore).map(({scope}) => scope),
-    losses: Object.fromEntries(worst.map((row) => [row.scope, formatFailureSummary(row, catalog)])),
+    losses: {
+      ...Object.fromEntries(worst.map((row) => [row.scope, formatFailureSummary(row, catalog)])),
+      // The regions differ in what they take down, in what they leave unmanaged and in what the others then lack.
+      ...(plan.scenario.regions.length > 1 && {region: describeRegionFailure(plan, failure, catalog)})
+    },
     lasts: describeCapacity(plan, catalog),
     next:
       countManageableClusters(plan) < MAX_WORKLOAD_CLUSTERS &&
@@ -186,6 +206,12 @@ const evaluate = memoize((plan: Plan, catalog: Catalog, today: string): Evaluati
         : "Next management cluster"
   };
 });
+
+function describeRegionFailure(plan: Plan, {rows}: FailureAnalysis, catalog: Catalog): string {
+  const {impact, recovery} = summarizeLargestFailures(plan, catalog).regionFailure;
+  const metrics = rows.some(({losesMetrics}) => losesMetrics) && formatMessage(catalog, "after-failure/metrics");
+  return [impact, lowerFirst(recovery), metrics].filter(Boolean).join("; ");
+}
 
 function describeCapacity(plan: Plan, catalog: Catalog): string {
   const clusters = countManageableClusters(plan) + 1;

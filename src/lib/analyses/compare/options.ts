@@ -16,6 +16,7 @@ import {formatScenarioQuery} from "../../inputs/scenario/link.js";
 import {initialExampleScenario} from "../../inputs/scenario/scale-tiers.js";
 import {withExplicitStartDate} from "../../model/fleet/projection.js";
 import type {Plan} from "../../model/plan/plan.js";
+import {survivedFailureLabels} from "../designs/assessment/survival.js";
 import {getLayoutNameAndDescription} from "../designs/candidates/describe.js";
 import {formatSettingValue} from "./assumptions.js";
 import {MAX_COMPARED_SCENARIOS} from "./comparison.js";
@@ -139,6 +140,8 @@ function describeSetting(key: FieldKey, plans: readonly Plan[], catalog: Catalog
     if (key === "layout") return `${getLayoutNameAndDescription(plan, catalog).name} layout`;
     if (key === "basis" && scenario.basis !== "larger") return `${formatSettingValue(key, scenario)} sizing`;
     if (key === "centraliseMetrics") return scenario.centraliseMetrics ? "with Thanos" : "without Thanos";
+    if (key === "survive")
+      return scenario.survive === "none" ? "without failover" : `survives ${survivedFailureLabels[scenario.survive]}`;
     if (key === "provider" || key === "platform") return formatSettingValue(key, scenario);
     return `${scenarioFields[key].label}: ${formatSettingValue(key, scenario)}`;
   });

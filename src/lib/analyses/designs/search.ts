@@ -1,24 +1,32 @@
-// Finds the design with the lowest TCO that meets a scenario's requirements in every month. It screens the design space
-// at a few sample months, and then forecasts only the candidates that could win and those that show the trade-offs.
-// See docs/designs.md.
+// Finds the design to recommend. It forecasts the candidates into one list, from which the layout table, the ranked
+// designs and the offers are all taken. See docs/designs.md.
 
-import {groups, least, min, sort, sum} from "d3-array";
+import {groups, least, sort, sum} from "d3-array";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
-import type {FieldKey, Scenario, ScenarioInput} from "../../inputs/scenario/fields.js";
-import {createScreener, type SampledFleet, type ScreenedCandidate, sampleFleet} from "../search/screen.js";
-import {findBetterServer} from "../search/servers.js";
-import {applyChanges, assessDesign, type DesignAssessment} from "./assessment/assess.js";
+import type {Scenario, ScenarioInput} from "../../inputs/scenario/fields.js";
+import {requiresFailover} from "../../model/placement/failover-policy.js";
+import {listRegionsAcrossEnvironments} from "../../model/placement/placement.js";
+import type {Plan} from "../../model/plan/plan.js";
+import {assessCandidate, type Candidate, type DesignAssessment, findDrawback} from "./assessment/assess.js";
 import {
+  findRequirementMisses,
   formatRequirementValue,
   hasRequirements,
   type RequirementId,
   requirementIds
 } from "./assessment/requirements.js";
 import {survivedFailureLabels} from "./assessment/survival.js";
-import {type CandidateSeries, listPlacements, listRequiredReserves, listTopologies} from "./candidates/space.js";
-import {mapInSteps, runPart, runSteps, type Steps} from "./steps.js";
+import {applyChanges, automaticManagement, createFleet, type Fleet, identifyDesign} from "./candidates/settings.js";
+import {
+  type CandidateSeries,
+  listPlacements,
+  listRequiredReserves,
+  listStartingCounts,
+  listTopologies
+} from "./candidates/space.js";
+import {runSteps, type Steps} from "./steps.js";
 
 /** A design that the search has forecast. */
 export interface RankedDesign extends DesignAssessment {
@@ -46,7 +54,7 @@ export interface Relaxation {
 
 export interface DesignSearchResult {
   /**
-   * The designs that qualify, from the lowest TCO to the highest and with trade-offs last, and then the others, closest
+   * The recommendation, the other designs that qualify by TCO and with trade-offs last, and then the rest, closest
    * first. The current design is always among them.
    */
   readonly designs: readonly RankedDesign[];
@@ -57,126 +65,146 @@ export interface DesignSearchResult {
   readonly months: number;
   /** The ISO date of the planning horizon. */
   readonly until: string;
-  /** The number of distinct candidates that were screened. */
+  /** The number of distinct candidates that were considered. */
   readonly screened: number;
 }
 
-export interface SearchOptions {
-  /** Whether to skip the designs that only show a trade-off. It about halves the time, for callers that need the best. */
-  readonly skipsTradeOffs?: boolean | undefined;
-}
+/** A design replaces the automatic plan only if it saves more than this fraction of the TCO. */
+const MIN_SAVING = 0.05;
 
-/** A series ends once a qualifying count costs this many times the best one, because each cluster adds fixed overhead. */
-const MAX_COST_RATIO = 1.5;
-/**
- * A candidate is forecast if its estimate, corrected by the forecasts so far, is within this fraction of the best TCO.
- * Estimates are this uncertain because node sizes can change between the sample months.
- */
-const ESTIMATE_MARGIN = 0.05;
-const MAX_FINALISTS = 12;
-/** Sample months only approximate the forecast's costs, so a budget that they miss by this factor may still be met. */
-const BUDGET_TOLERANCE = 1.1;
-/** The most designs that are forecast to show each trade-off: lower cost, and more resilience. */
-const MAX_TRADE_OFFS = 3;
-/** A costlier design is shown only if it cuts the recovery time or the blast radius to this fraction or less. */
-const MIN_IMPROVEMENT = 0.85;
+/** A series ends once a count costs this many times the best design, because each cluster adds fixed overhead. */
+const MAX_COST_RATIO = 1.15;
+
+/** The most counts that are listed for one kind of design that qualifies. */
+const MAX_LISTED_COUNTS = 3;
 
 /**
- * Searches layouts, growth policies, failover reserves, topologies and servers.
+ * Searches layouts, counts, growth policies, failover reserves and topologies.
  *
  * @param today the current ISO date, in UTC
  * @throws Error if the catalog has no price book
  */
 export function searchDesigns(input: ScenarioInput, catalog: Catalog, today: string): DesignSearchResult {
-  return runSteps(searchDesignsInSteps(input, catalog, today));
+  return runSteps(searchDesignsInSteps(createFleet(input, catalog, today)));
 }
 
-export function* searchDesignsInSteps(
-  input: ScenarioInput,
-  catalog: Catalog,
-  today: string,
-  {skipsTradeOffs}: SearchOptions = {}
-): Steps<DesignSearchResult> {
-  const fleet = sampleFleet(input, catalog, today);
-  const {scenario} = fleet;
-  const screen = createScreener(fleet);
+/** The layout table, the offer of a cheaper design and the ways to save share one search. */
+const candidatesByFleet = new WeakMap<Fleet, readonly Candidate[]>();
 
-  const forecasts = new Map<ScreenedCandidate, DesignAssessment>();
-  const forecast = (candidate: ScreenedCandidate) => {
-    const assessment = assessDesign(applyChanges(input, candidate.changes), catalog, today);
-    forecasts.set(candidate, assessment);
-    return assessment;
-  };
-
-  // A candidate that looks like the current design can still differ between the samples, which matters if this one fails.
-  const current = screen({});
-  const knownKeys = new Set(qualifies(forecast(current)) ? [current.key] : []);
-  const isNew = ({key}: ScreenedCandidate) => !knownKeys.has(key) && knownKeys.add(key);
-  yield 0.05;
-
-  // Screen the designs that can be recommended.
+/** @param others more candidates to rank */
+export function* searchDesignsInSteps(fleet: Fleet, others: readonly Candidate[] = []): Steps<DesignSearchResult> {
+  const {scenario, catalog, months} = fleet;
+  const current = assessCandidate({}, fleet);
   const reserves = listRequiredReserves(scenario);
-  const placements = yield* runPart(screenSeries(listPlacements(reserves, fleet), screen, fleet), 0.05, 0.4);
-  const candidates = rank(placements.filter(isNew), scenario);
+  const reserve = reserves.includes("none") || requiresFailover(scenario) ? "auto" : scenario.failoverReserve;
+  const automatic = scenario.lockHardware
+    ? current
+    : assessCandidate({...automaticManagement, failoverReserve: reserve}, fleet);
 
-  // Find the recommendation, and then any design that costs less by giving something up.
-  const withTradeOffs = candidates.filter(({tradeOff}) => tradeOff);
-  yield* runPart(forecastFinalists(candidates, compareDesigns, forecast, forecasts, scenario), 0.4, 0.6);
-  yield* runPart(forecastFinalists(withTradeOffs, compareIgnoringTradeOffs, forecast, forecasts, scenario), 0.6, 0.7);
-  const [best = current] = sort(forecasts.keys(), (a, b) =>
-    compareDesigns(forecasts.get(a) ?? a, forecasts.get(b) ?? b, scenario)
-  );
-  const server = findBetterServer(applyChanges(input, best.changes), catalog, today);
-  if (server) forecast(screen({...best.changes, ...server}));
+  const found =
+    candidatesByFleet.get(fleet) ??
+    (yield* assessSeries(listPlacements(reserves, fleet), [current, automatic], fleet, listTopologies));
+  candidatesByFleet.set(fleet, found);
 
-  // Show what failover costs: with a reserve if none is required, and without one if it is.
-  const otherSeries = skipsTradeOffs
-    ? []
-    : listPlacements(reserves.includes("none") ? ["spread", "standby"] : ["none"], fleet);
-  const others = otherSeries
-    .flatMap((series) => series.slice(0, 2))
-    .filter(({hybridManagement}) => hybridManagement !== "hub")
-    .map((changes) => ({...best.changes, ...changes}));
-  const [otherReserve] = rank((yield* runPart(mapInSteps(others, screen), 0.7, 0.75)).filter(isNew), scenario);
-
-  const tradeOffs = [
-    ...selectNearMisses(candidates, best, forecasts.get(best) ?? best, scenario),
-    ...selectMoreResilient(candidates, best),
-    ...selectHubs(candidates, scenario),
-    ...(otherReserve && !otherReserve.fault ? [otherReserve] : [])
-  ];
-  const remaining = [...new Set(tradeOffs)].filter((candidate) => !forecasts.has(candidate));
-  yield* runPart(mapInSteps(skipsTradeOffs ? [] : remaining, forecast), 0.75, 1);
-
-  const designs = rankForecasts(forecasts, current, input, scenario, catalog);
-  const last = fleet.samples.at(-1) ?? fleet.samples[0];
+  const designs = rankCandidates([current, ...found, ...others], current, automatic, fleet);
   return {
     designs,
     relaxations: designs[0]?.isRecommended ? [] : listRelaxations(designs, scenario, catalog),
     hasRequirements: hasRequirements(scenario),
-    months: last.month,
-    until: last.date,
-    screened: knownKeys.size
+    months: current.design.months,
+    until: months.at(-1)?.date ?? "",
+    screened: new Set(found.map(({design}) => design)).size
   };
 }
 
-/**
- * Returns whether the screening finds any design without a trade-off that is estimated to cost less than the current
- * one. It forecasts no candidate, so it rules out a large saving in a fraction of the time of a search.
- */
-export function* screenForCheaperDesign(input: ScenarioInput, catalog: Catalog, today: string): Steps<boolean> {
-  const fleet = sampleFleet(input, catalog, today);
-  const screen = createScreener(fleet);
-  const current = screen({});
-  const candidates = yield* screenSeries(listPlacements(listRequiredReserves(fleet.scenario), fleet), screen, fleet);
-  return candidates.some(({tco, fault, tradeOff}) => !fault && !tradeOff && tco < current.tco);
+/** Returns a layout at its automatic count, unless another count meets more requirements or saves over 5%. */
+export function* findBestCount(changes: ScenarioInput, fleet: Fleet): Steps<Candidate> {
+  const automatic = assessCandidate(changes, fleet);
+  const {managementClusters, finalManagementClusters} = automatic.design;
+  if (fleet.scenario.lockHardware || (isUsable(automatic.design) && finalManagementClusters === managementClusters))
+    return automatic;
+
+  // Starting with more management clusters can cost less than enlarging the first ones before the rest are added.
+  const counts = isUsable(automatic.design)
+    ? [{...changes, minManagementClusters: finalManagementClusters}]
+    : listStartingCounts(changes, fleet);
+  const found = yield* assessSeries([counts], [automatic], fleet, (candidate) => [candidate]);
+  const best =
+    least(
+      found.filter(({design}) => isUsable(design)),
+      ({design}) => design.tco
+    ) ?? automatic;
+  return isUsable(automatic.design) && !savesEnough(best.design, automatic.design) ? automatic : best;
 }
 
 type Outcome = Pick<DesignAssessment, "tco" | "misses" | "fault" | "drawback" | "tradeOff">;
-type Comparator = (a: Outcome, b: Outcome, scenario: Scenario) => number;
 
 /** Returns whether a design can be recommended. */
 export const qualifies = ({misses, fault, drawback}: Outcome): boolean => !misses.length && !fault && !drawback;
+
+/** Returns whether a design qualifies apart from the budget, which ways to save may still meet. */
+export const isUsable = ({misses, fault, drawback}: Outcome): boolean =>
+  !fault && !drawback && misses.every(({requirement}) => requirement === "budget");
+
+export const savesEnough = (design: Outcome, other: Outcome): boolean => design.tco < (1 - MIN_SAVING) * other.tco;
+
+/** Forecasts each series from its lowest count upward, until more management clusters only add cost. */
+function* assessSeries(
+  allSeries: readonly CandidateSeries[],
+  known: readonly Candidate[],
+  fleet: Fleet,
+  listVariants: (changes: ScenarioInput, fleet: Fleet) => ScenarioInput[]
+): Steps<Candidate[]> {
+  const found = [...known];
+  const byKey = new Map<string, Candidate>();
+  const assess = (changes: ScenarioInput) => {
+    const key = identifyCandidate(fleet.planToday(changes));
+    if (!byKey.has(key)) {
+      found.push(assessCandidate(changes, fleet));
+      byKey.set(key, found.at(-1) as Candidate);
+    }
+    return (byKey.get(key) as Candidate).design;
+  };
+  // A design with a trade-off competes only for the lowest cost, and does not rule out a design without one.
+  const isTooCostly = ({tco, tradeOff}: Outcome) =>
+    found.some(({design}) => isUsable(design) && (tradeOff || !design.tradeOff) && tco > MAX_COST_RATIO * design.tco);
+
+  for (const [index, series] of allSeries.entries())
+    for (const [position, placement] of series.entries()) {
+      yield (index + position / series.length) / allSeries.length;
+      if (position > 0 && failsToday(fleet.planToday(placement), fleet.catalog)) continue;
+
+      // A design that still scales out can cost more than one that starts with all of its management clusters.
+      const designs = listVariants(placement, fleet).map(assess);
+      if (designs.every((design) => isTooCostly(design) && design.finalManagementClusters <= design.managementClusters))
+        break;
+    }
+
+  // If nothing is usable, the highest counts come closest to an RTO or a blast radius.
+  if (!found.some(({design}) => isUsable(design)))
+    for (const placement of allSeries.flatMap((series) => series.slice(-1))) {
+      assess(placement);
+      yield 1;
+    }
+
+  return found;
+}
+
+/** Returns a key that is equal for candidates that start with the same design and grow by the same rules. */
+function identifyCandidate(planned: Plan): string {
+  const {scenario, management} = planned;
+  const isEverywhere = listRegionsAcrossEnvironments(management).every(({managementClusters}) => managementClusters);
+  return [identifyDesign(planned), scenario.scaleOutAt, isEverywhere || scenario.layout].join();
+}
+
+/** Returns whether today's plan already rules a candidate out, so that it needs no forecast. */
+function failsToday(planned: Plan, catalog: Catalog): boolean {
+  const months = [{plan: planned}];
+  return (
+    Boolean(findDrawback(months, catalog)) ||
+    findRequirementMisses(months, catalog).some(({requirement}) => requirement !== "budget")
+  );
+}
 
 /** Orders designs that qualify by TCO, with trade-offs last, and the others by how close they come. */
 function compareDesigns(a: Outcome, b: Outcome, scenario: Scenario): number {
@@ -196,155 +224,65 @@ function compareDesigns(a: Outcome, b: Outcome, scenario: Scenario): number {
   );
 }
 
-const compareIgnoringTradeOffs: Comparator = (a, b, scenario) =>
-  compareDesigns({...a, tradeOff: ""}, {...b, tradeOff: ""}, scenario);
-
-/** Returns a candidate's likely outcome, giving it the benefit of the doubt if it is only just over budget. */
-function forgiveEstimate(candidate: ScreenedCandidate, {budget}: Scenario): Outcome {
-  const misses = candidate.misses.filter(
-    ({requirement, needed}) => requirement !== "budget" || needed === null || needed > Number(budget) * BUDGET_TOLERANCE
-  );
-  return {...candidate, misses};
-}
-
-function rank(
-  candidates: readonly ScreenedCandidate[],
-  scenario: Scenario,
-  compare: Comparator = compareDesigns
-): ScreenedCandidate[] {
-  return candidates.toSorted((a, b) => compare(forgiveEstimate(a, scenario), forgiveEstimate(b, scenario), scenario));
-}
-
-/** Screens each series from its lowest count upward, in every topology, until more management clusters only add cost. */
-function* screenSeries(
-  allSeries: readonly CandidateSeries[],
-  screen: (changes: ScenarioInput) => ScreenedCandidate,
-  fleet: SampledFleet
-): Steps<ScreenedCandidate[]> {
-  const screened: ScreenedCandidate[] = [];
-  // A design with a trade-off competes only for the lowest cost, and does not rule out a design without one.
-  const isTooCostly = ({tco, tradeOff}: ScreenedCandidate) =>
-    screened.some((other) => qualifies(other) && (tradeOff || !other.tradeOff) && tco > MAX_COST_RATIO * other.tco);
-
-  for (const [index, series] of allSeries.entries())
-    for (const placement of series) {
-      const candidates = listTopologies(placement, fleet).map(screen);
-      screened.push(...candidates);
-      yield index / allSeries.length;
-
-      if (candidates.every(isTooCostly)) break;
-    }
-
-  return screened;
-}
-
-/** Forecasts candidates in order of their estimates, until none of the rest is likely to beat the best so far. */
-function* forecastFinalists(
-  candidates: readonly ScreenedCandidate[],
-  compare: Comparator,
-  forecast: (candidate: ScreenedCandidate) => DesignAssessment,
-  forecasts: ReadonlyMap<ScreenedCandidate, DesignAssessment>,
-  scenario: Scenario
-): Steps<void> {
-  for (const [index, candidate] of rank(candidates, scenario, compare).slice(0, MAX_FINALISTS).entries()) {
-    const best = least(forecasts.values(), (a, b) => compare(a, b, scenario)) as DesignAssessment;
-    const correction = min(forecasts, ([estimate, {tco}]) => tco - estimate.tco) ?? 0;
-    const tco = candidate.tco + correction - ESTIMATE_MARGIN * best.tco;
-    // The estimates are corrected only by the current design so far, so the leader is forecast in any case.
-    const isUncorrected = forecasts.size === 1 && index === 0;
-    if (!isUncorrected && compare({...forgiveEstimate(candidate, scenario), tco}, best, scenario) > 0) return;
-
-    if (!forecasts.has(candidate)) forecast(candidate);
-    yield (index + 1) / (index + 3);
-  }
-}
-
-/**
- * Selects the best candidate for each combination of missed requirements. If a design qualifies, only cheaper candidates
- * are of interest.
- */
-function selectNearMisses(
-  candidates: readonly ScreenedCandidate[],
-  best: ScreenedCandidate,
-  outcome: Outcome,
-  scenario: Scenario
-): ScreenedCandidate[] {
-  const missing = candidates.filter(({misses, fault, drawback}) => misses.length && !fault && !drawback);
-  const isSolved = qualifies(outcome);
-  const ordered = isSolved
-    ? sort(
-        missing.filter(({tco}) => tco < best.tco),
-        ({tco}) => tco
-      )
-    : rank(missing, scenario);
-
-  // Missing a requirement from the start is a different trade-off than missing it later.
-  const byMisses = groups(ordered, ({misses}) =>
-    misses.map(({requirement, month}) => `${requirement}${isSolved && month > 0}`).join()
-  );
-  return byMisses.slice(0, MAX_TRADE_OFFS).flatMap(([, [first]]) => first ?? []);
-}
-
-/** Selects the cheapest candidates that each improve clearly on the recovery time or blast radius of the one before. */
-function selectMoreResilient(candidates: readonly ScreenedCandidate[], best: ScreenedCandidate): ScreenedCandidate[] {
-  const selected: ScreenedCandidate[] = [];
-  let {recoveryMinutes, blastRadius} = best;
-
-  for (const candidate of sort(candidates, ({tco}) => tco)) {
-    const isBetter =
-      candidate.recoveryMinutes <= MIN_IMPROVEMENT * recoveryMinutes ||
-      (candidate.blastRadius <= MIN_IMPROVEMENT * blastRadius && candidate.recoveryMinutes <= recoveryMinutes);
-    if (!isBetter || candidate.fault || candidate.drawback || candidate.tradeOff) continue;
-
-    selected.push(candidate);
-    ({recoveryMinutes, blastRadius} = candidate);
-  }
-  return selected.slice(0, MAX_TRADE_OFFS);
-}
-
-/** Selects the best candidate with one hub in each provider of a hybrid fleet. */
-function selectHubs(candidates: readonly ScreenedCandidate[], scenario: Scenario): ScreenedCandidate[] {
-  const hubs = candidates.filter(({changes, fault}) => changes.hybridManagement === "hub" && !fault);
-  // The topology is a separate trade-off, so each hub is shown with the scenario's own.
-  const comparable = hubs.filter(
-    ({changes}) => changes.managementTopology !== "compact" || scenario.managementTopology === "compact"
-  );
-  return groups(rank(comparable, scenario), ({changes}) => changes.globalRegion).flatMap(([, [first]]) => first ?? []);
-}
-
-/** Ranks the forecast designs, and drops those that do not work or turned out to be the same as an earlier one. */
-function rankForecasts(
-  forecasts: ReadonlyMap<ScreenedCandidate, DesignAssessment>,
-  current: ScreenedCandidate,
-  input: ScenarioInput,
-  scenario: Scenario,
-  catalog: Catalog
+/** Ranks the candidates that work, with the recommendation first, and keeps the best few of each kind. */
+function rankCandidates(
+  candidates: readonly Candidate[],
+  current: Candidate,
+  automatic: Candidate,
+  {input, scenario, catalog}: Fleet
 ): RankedDesign[] {
-  const distinct = groups(forecasts, ([, {name, tco, failoverReserve, misses, tradeOff}]) =>
-    [name, tco, failoverReserve, misses.length, tradeOff].join()
-  ).flatMap(([, [first]]) => (first && (first[0] === current || !first[1].fault) ? [first] : []));
+  const getKey = ({design: {name, tco, failoverReserve, misses, tradeOff}}: Candidate) =>
+    [name, tco, failoverReserve, misses.length, tradeOff].join();
+  const distinct = groups(candidates, getKey).flatMap(([, [first]]) =>
+    first && (first === current || !first.design.fault) ? first : []
+  );
 
   // The current design wins a tie, so that a negligible saving never replaces it.
   const tieFactor = 1 - getModelParameterRow(catalog, "costs-alike").value / 100;
-  const favorCurrent = (design: DesignAssessment) =>
-    design === forecasts.get(current) ? {...design, tco: design.tco * tieFactor} : design;
+  const getTco = (candidate: Candidate) => candidate.design.tco * (candidate === current ? tieFactor : 1);
+  const ranked = distinct.sort((a, b) =>
+    compareDesigns({...a.design, tco: getTco(a)}, {...b.design, tco: getTco(b)}, scenario)
+  );
+  const qualifying = ranked.filter(({design}) => qualifies(design));
+  const lowestCost = least(qualifying, (candidate) => Math.round(getTco(candidate)));
 
-  const ranked = distinct.sort(([, a], [, b]) => compareDesigns(favorCurrent(a), favorCurrent(b), scenario));
-  const qualifying = ranked.map(([, assessment]) => assessment).filter(qualifies);
-  const lowestCost = least(qualifying, (design) => Math.round(favorCurrent(design).tco));
-  return ranked.map(([candidate, assessment], index) => ({
-    ...assessment,
-    changes: omitUnchanged(candidate.changes, scenario),
+  const [best] = qualifying;
+  const incumbent = qualifying.find((candidate) => candidate === current || getKey(candidate) === getKey(automatic));
+  const keepsAutomatic =
+    best && qualifies(automatic.design) && !automatic.design.tradeOff && !savesEnough(best.design, automatic.design);
+  const recommended = keepsAutomatic ? incumbent : best;
+
+  const kinds = groups(ranked, ({changes, design: {layout, failoverReserve, misses, tradeOff, drawback}}) =>
+    [
+      layout,
+      changes.hybridManagement,
+      changes.globalRegion,
+      failoverReserve,
+      misses.map(({requirement, needed}) => requirement + (needed === null)),
+      !tradeOff,
+      !drawback
+    ].join()
+  );
+  const listed = new Set([
+    current,
+    recommended,
+    lowestCost,
+    ...kinds.flatMap(([, alike]) =>
+      alike.filter(({design}, index) => index < (isUsable(design) ? MAX_LISTED_COUNTS : 1))
+    )
+  ]);
+
+  return sort(
+    ranked.filter((candidate) => listed.has(candidate)),
+    (candidate) => candidate !== recommended
+  ).map((candidate) => ({
+    ...candidate.design,
+    changes: candidate.changes,
     scenario: applyChanges(input, candidate.changes),
     isCurrent: candidate === current,
-    isRecommended: index === 0 && qualifies(assessment),
-    isLowestCost: assessment === lowestCost
+    isRecommended: candidate === recommended,
+    isLowestCost: candidate === lowestCost
   }));
-}
-
-/** Removes the settings that the scenario already has, so that a design's flags show only what differs. */
-function omitUnchanged(changes: ScenarioInput, scenario: Scenario): ScenarioInput {
-  return Object.fromEntries(Object.entries(changes).filter(([key, value]) => scenario[key as FieldKey] !== value));
 }
 
 /** Finds, for each requirement, the closest design that misses only that one. */
@@ -369,3 +307,6 @@ function listRelaxations(designs: readonly RankedDesign[], scenario: Scenario, c
     return {requirement, label, changes, design: design.name, tco};
   });
 }
+
+export const getCurrentDesign = ({designs}: DesignSearchResult): RankedDesign =>
+  designs.find(({isCurrent}) => isCurrent) as RankedDesign;

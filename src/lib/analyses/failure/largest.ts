@@ -1,32 +1,84 @@
-// Summarizes the management cluster failure and the region failure that affect the most workload clusters.
+// Summarizes the worst that the failure of one management cluster, or of one region, does to today's fleet.
 
+import {greatest, max} from "d3-array";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
+import {formatDuration, formatPercent} from "../../common/text/format.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {analyzeOutageImpactAndRecovery} from "./failure.js";
-import {computeBlastRadiusPerFailureDomain, type FailureScope} from "./losses.js";
-import {findLargestBlastRadius} from "./messages.js";
+import {listFailureCases} from "./losses.js";
+import {findWorstFailure} from "./messages.js";
 
-/** The number of workload clusters that one failure affects, and the time to recover from that failure. */
-export interface BlastRadiusAndRecoveryTime {
+export interface FailureSummary {
+  /** The most workload clusters that go down. */
   readonly down: number;
+  /** The most workload clusters that keep running unmanaged. */
   readonly unmanaged: number;
-  /** The minutes until all running workload clusters are managed again, or 0 if none become unmanaged. */
+  /** The minutes until all running workload clusters are managed again, once the hardware is there. */
   readonly recoveryMinutes: number;
+  /** The shares of the fleet, such as "33% down, 67% unmanaged". */
+  readonly impact: string;
+  /** What recovery takes, such as "The others take over in 50 min". */
+  readonly recovery: string;
+  /** Whether the other management clusters take over without new hardware. */
+  readonly isCovered: boolean;
 }
 
 export interface LargestFailures {
-  readonly clusterFailure: BlastRadiusAndRecoveryTime;
-  readonly regionFailure: BlastRadiusAndRecoveryTime;
+  readonly clusterFailure: FailureSummary;
+  readonly regionFailure: FailureSummary;
 }
 
 export function summarizeLargestFailures(plan: Plan, catalog: Catalog): LargestFailures {
-  const losses = evaluateAsNumbers(() => computeBlastRadiusPerFailureDomain(plan, catalog));
-  const summarize = (scope: FailureScope): BlastRadiusAndRecoveryTime => {
-    const {down, unmanaged, recoveryMinutes} = evaluateAsNumbers(() =>
-      analyzeOutageImpactAndRecovery(findLargestBlastRadius(losses, scope), plan, catalog)
+  const losses = evaluateAsNumbers(() => listFailureCases(plan, catalog));
+  const {clusters, regions, residency} = plan.scenario;
+
+  const summarize = (scope: "management-cluster" | "region"): FailureSummary => {
+    // Each analysis plans the survivors, so only the extremes are analyzed. The first region also has the global tier.
+    const inScope = losses.filter((loss) => loss.scope === scope);
+    const extremes = new Set([
+      inScope[0],
+      greatest(inScope, ({down}) => down.clusters),
+      greatest(inScope, ({unmanaged}) => unmanaged.clusters)
+    ]);
+    const rows = evaluateAsNumbers(() =>
+      inScope.filter((loss) => extremes.has(loss)).map((loss) => analyzeOutageImpactAndRecovery(loss, plan, catalog))
     );
-    return {down: down.clusters, unmanaged: unmanaged.clusters, recoveryMinutes: recoveryMinutes.likely};
+
+    const down = max(rows, (row) => row.down.clusters) ?? 0;
+    const unmanaged = max(rows, (row) => row.unmanaged.clusters) ?? 0;
+    const recoveryMinutes = max(rows, (row) => row.recoveryMinutes.likely) ?? 0;
+    const worst = findWorstFailure({rows}, scope);
+    const isRestored = worst.outcome === "restored" || (scope !== "region" && down > 0);
+    const outcome = isRestored
+      ? "restored"
+      : worst.limitsPassed
+        ? "beyond-limits"
+        : worst.outcome === "goes-on"
+          ? "taken-over"
+          : worst.outcome;
+
+    const share = (count: number) => count > 0 && formatPercent(count / clusters);
+    const isOneFailure = rows.some((row) => row.down.clusters === down && row.unmanaged.clusters === unmanaged);
+    const params = {
+      time: recoveryMinutes > 0 && formatDuration(recoveryMinutes),
+      hasOthers: regions.length > 1,
+      residency
+    };
+    return {
+      down,
+      unmanaged,
+      recoveryMinutes,
+      impact: formatMessage(catalog, "outage/impact", {
+        down: share(down),
+        unmanaged: share(unmanaged),
+        isMixed: !isOneFailure
+      }),
+      recovery: formatMessage(catalog, `outage/${scope}/${outcome}`, params),
+      isCovered: outcome === "taken-over"
+    };
   };
+
   return {clusterFailure: summarize("management-cluster"), regionFailure: summarize("region")};
 }

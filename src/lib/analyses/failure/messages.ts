@@ -247,10 +247,17 @@ export function describeFailureTolerance(failure: Pick<FailureAnalysis, "rows">,
  * Explains why the management clusters are not N+1: after a failure, the survivors would lack hardware, exceed a limit
  * or need a restore from backup. Returns "" if they are N+1.
  */
-export function explainMissingNPlusOneRedundancy(failure: Pick<FailureAnalysis, "rows">, catalog: Catalog): string {
+export function explainMissingNPlusOneRedundancy(
+  failure: Pick<FailureAnalysis, "rows">,
+  catalog: Catalog,
+  {namesLimits = true} = {}
+): string {
   const row = findWorstFailure(failure, "management-cluster");
   const overLimit = ({scope, exceeds}: FailureAnalysisRow) =>
-    formatMessage(catalog, "redundancy/limits", {scope: failureScopeLabels[scope], limits: exceeds.join(", and ")});
+    formatMessage(catalog, "redundancy/limits", {
+      scope: failureScopeLabels[scope],
+      limits: namesLimits && exceeds.join(", and ")
+    });
 
   if (row.down.clusters > 0) return formatMessage(catalog, "redundancy/hosted", {down: row.down.clusters});
   if (row.outcome === "restored")

@@ -90,3 +90,10 @@ export function countLargestRegionShare({management}: Plan): number {
 export function countLargestShare({demand}: Plan): number {
   return max(demand.managementClusters, ({clusters}) => clusters) ?? 0;
 }
+
+/** Returns the most workload clusters that one management cluster may have under a blast radius limit in percent. */
+export const countAllowedClusters = (percent: number, {scenario}: Plan): number =>
+  Math.ceil((percent * scenario.clusters) / 100 - 1e-9);
+
+export const meetsBlastRadius = (plan: Plan, percent: number): boolean =>
+  countLargestShare(plan) <= countAllowedClusters(percent, plan);

@@ -1,7 +1,7 @@
 // Builds the headroom table: each resource that can run out, how much of it is used, and how many workload clusters it
 // supports if nothing is added after the start.
 
-import {greatest, sort} from "d3-array";
+import {greatest, max, sort} from "d3-array";
 import {defineLazyProperties} from "../../common/engine/value.js";
 import {formatCount, formatQuantity} from "../../common/text/format.js";
 import {toSentenceCase} from "../../common/text/sentence-case.js";
@@ -49,6 +49,8 @@ export interface ResourceHeadroomRow {
    * The number of workload clusters that the resource supports, or `null` if it supports even `MAX_WORKLOAD_CLUSTERS`.
    */
   readonly clusters: number | null;
+  /** It is present if the resource supports at least `clusters`, and its exact capacity was not searched for. */
+  readonly isDistant?: true;
   /** The date of the first month in which the resource runs out, or `null` if it lasts through the forecast. */
   readonly runsOut: string | null;
 }
@@ -102,8 +104,24 @@ export function computeCurrentRemainingCapacity(scenario: Scenario, catalog: Cat
   return forecastRemainingCapacity(forecast, getReleasedRunway(forecast));
 }
 
+/** A resource is distant if it carries this many times the fleet at which the first one runs out. */
+const DISTANT_FACTOR = 2;
+
+/** Lists the same resources as `rows`, but searches only for the capacity of those that are near or that the forecast reaches. */
+export function listNearestResources(forecast: GrowthForecast): ResourceHeadroomRow[] {
+  const runway = getRunway(forecast);
+  const largest = max(forecast.months, ({fleet}) => fleet.clusters) ?? 0;
+  const distant = Math.max(largest, DISTANT_FACTOR * runway.initial.within().clusters);
+  const step = 10 ** Math.max(0, Math.floor(Math.log10(distant)) - 1);
+  return buildRows(forecast, runway, step * Math.ceil(distant / step));
+}
+
 /** Lists everything that is fixed. An automatic pool has a row only if it is the bottleneck. */
-function buildRows(forecast: GrowthForecast, runway: Runway): ResourceHeadroomRow[] {
+function buildRows(
+  forecast: GrowthForecast,
+  runway: Runway,
+  distant: number = MAX_WORKLOAD_CLUSTERS
+): ResourceHeadroomRow[] {
   const {initial} = runway;
   const {clusters} = (forecast.months[0] as GrowthForecastMonth).fleet;
   const {bottleneck} = initial.within();
@@ -119,13 +137,22 @@ function buildRows(forecast: GrowthForecast, runway: Runway): ResourceHeadroomRo
   const quota = uses.find(({kind}) => kind === "quota");
   if (quota) resources.set(quota.id, quota);
 
-  const rows = Array.from(resources.values(), (use) =>
-    buildRow(use, use === bottleneck ? initial.within() : initial.ofResource(use), forecast, runway)
-  );
+  const rows = Array.from(resources.values(), (use): ResourceHeadroomRow => {
+    if (use === bottleneck) return buildRow(use, initial.within(), forecast, runway);
+
+    // Some resources have no size of their own, and are measured by their use at the ceiling.
+    const hasSize = () =>
+      uses.includes(use) &&
+      readResource(use, initial.planAt(clusters, use.kind), forecast.catalog).capacity !== undefined;
+    return distant < MAX_WORKLOAD_CLUSTERS && initial.carries(use, distant) && hasSize()
+      ? {...buildRow(use, {clusters: distant, bottleneck: undefined}, forecast, runway), isDistant: true}
+      : buildRow(use, initial.ofResource(use), forecast, runway);
+  });
   return sort(
     rows,
     (row) => row.clusters ?? MAX_WORKLOAD_CLUSTERS,
-    (row) => row.id !== bottleneck?.id
+    (row) => row.id !== bottleneck?.id,
+    (row) => (row.isDistant ? -row.used / row.capacity : 0)
   );
 }
 
@@ -196,6 +223,7 @@ export function formatResourceHeadroomRow({
   later,
   unit,
   clusters,
+  isDistant,
   runsOut
 }: ResourceHeadroomRow): FormattedResourceHeadroomRow {
   const formatWithUnit = (value: number) => formatQuantity(value, unit, formatUsageOrCapacityNumber);
@@ -209,7 +237,9 @@ export function formatResourceHeadroomRow({
         : `${formatUsageOrCapacityNumber(used)} of ${formatWithUnit(maximum)}`,
     later: later === null ? "" : formatWithUnit(later),
     enough:
-      clusters === null ? `over ${formatCount(MAX_WORKLOAD_CLUSTERS, "clusters")}` : formatCount(clusters, "clusters"),
+      clusters === null || isDistant
+        ? `over ${formatCount(clusters ?? MAX_WORKLOAD_CLUSTERS, "clusters")}`
+        : formatCount(clusters, "clusters"),
     until: used > capacity ? "over capacity now" : runsOutText
   };
 }

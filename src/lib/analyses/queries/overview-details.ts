@@ -1,7 +1,7 @@
 import {describeDefaultPlatformCostShare} from "../../notices/tiers.js";
 import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
 import {describeFailureTolerance} from "../failure/messages.js";
-import {forecastRemainingCapacity, type ResourceHeadroomRow} from "../growth/capacity-table.js";
+import {listNearestResources, type ResourceHeadroomRow} from "../growth/capacity-table.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import {describeMigrations} from "../growth/migrations.js";
 
@@ -22,7 +22,7 @@ export function computeOverviewPageDetails(forecast: GrowthForecast): OverviewPa
   const plan = forecast.current;
   return {
     migrations: describeMigrations(forecast),
-    utilization: forecastRemainingCapacity(forecast).rows,
+    utilization: listNearestResources(forecast),
     platform: describeDefaultPlatformCostShare(plan, catalog),
     resilience: describeFailureTolerance(analyzeZoneClusterAndRegionOutages(plan, catalog), catalog)
   };

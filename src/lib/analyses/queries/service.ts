@@ -1,4 +1,4 @@
-// Answers the queries that pages send to the planning Web Worker. Each calculation's code is loaded on first use.
+// Answers the queries that pages send to the planning Web Worker.
 
 import {memoize} from "../../common/engine/memoize.js";
 import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
@@ -8,14 +8,10 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
 import {completeScenario, resolvePriceBookIds} from "../../inputs/scenario/scenario.js";
 import {withDate} from "../../model/fleet/calendar.js";
-import {findManagementClusterCountBreakpoints} from "../../model/plan/design-zones.js";
-import {plan} from "../../model/plan/plan.js";
-import type {DesignSearchResult} from "../designs/search.js";
 import {type ProgressListener, runStepsAsync} from "../designs/steps.js";
 import {forecastGrowth} from "../growth/forecast.js";
-import {planFleetSizesForScaleMap} from "../sweep/fleet-summary.js";
-import type {PlannerQuery, PlannerQueryInputs, PlannerQueryName, PlannerQueryResults} from "./protocol.js";
-import type {CachedMonteCarloRun} from "./simulation.js";
+import type {Context, PlannerQueryInputs} from "./context.js";
+import {type Query, type QueryMessage, type QueryName, type QueryResult, queries} from "./table.js";
 
 interface CatalogLoaders {
   readonly catalog: () => Promise<Catalog>;
@@ -30,108 +26,26 @@ export interface PlannerQueryService {
    * @param onProgress is awaited between the steps of the design search, which it can cancel by rejecting
    * @throws Error if the catalog or a price book cannot be loaded
    */
-  answer<S extends PlannerQueryName>(
-    setting: PlannerQueryInputs,
-    query: PlannerQuery & {readonly type: S},
+  answer<Name extends QueryName>(
+    message: QueryMessage<Name>,
     onProgress?: ProgressListener
-  ): Promise<PlannerQueryResults[S]>;
+  ): Promise<QueryResult<Name>>;
 }
 
-/** Creates the query service. It caches the latest simulation, so only the first query about a scenario is slow. */
 export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryService {
   const catalogFor = createCatalogCache(tables);
-  let simulationKey: string | undefined;
-  let simulation: CachedMonteCarloRun | undefined;
-  /** The search behind the latest ways to save, which the design options share. */
-  let lastSearch: {readonly key: string; readonly result: DesignSearchResult} | undefined;
 
-  async function getSimulation(setting: PlannerQueryInputs): Promise<CachedMonteCarloRun> {
-    const key = JSON.stringify(setting);
-    if (key !== simulationKey || !simulation) {
-      simulation = (await import("./simulation.js")).simulateScenario(setting, await catalogFor(setting));
-      simulationKey = key;
-    }
-    return simulation;
-  }
-
-  async function answer(
-    setting: PlannerQueryInputs,
-    query: PlannerQuery,
-    onProgress?: ProgressListener
-  ): Promise<PlannerQueryResults[PlannerQueryName]> {
-    if (query.type === "outcome" || query.type === "growth")
-      return (await import("./simulation.js")).answerSimulationQuery(await getSimulation(setting), query);
-
-    const {input, uncertainty} = setting;
-    const catalog = await catalogFor(setting);
-    if (query.type === "zones")
-      return findManagementClusterCountBreakpoints(completeScenario(input, catalog), query.kind, query.range, catalog);
-    if (query.type === "poolP90")
-      return (await import("./ranges.js")).computePoolP90(input, catalog, query.today, uncertainty);
-    if (query.type === "ranges")
-      return (await import("./ranges.js")).computeLoadRanges(input, catalog, uncertainty, query.workload);
-    if (query.type === "fleets") return planFleetSizesForScaleMap(input, query.fleets, catalog, query.isPriced);
-    if (query.type === "marginal")
-      return (await import("../whatif/marginal-cost.js")).computeCostOfAddingClusters(input, catalog);
-    if (query.type === "ineffectiveOverrides")
-      return (await import("../growth/override-effects.js")).findIneffectiveOverrides(input, catalog, query.today);
-    if (query.type === "layouts")
-      return (await import("./layout-forecast.js")).compareClusterLayoutsOverForecast(input, catalog, query.today);
-    if (query.type === "assessment")
-      return (await import("../designs/assessment/assess.js")).assessDesign(input, catalog, query.today);
-    if (query.type === "budgetClusters")
-      return (await import("../designs/assessment/budget.js")).countClustersWithinBudget(
-        completeScenario(input, catalog),
-        catalog
-      );
-    if (query.type === "designs") {
-      const steps = (await import("../designs/report.js")).buildDesignReportInSteps(input, catalog, query.today, query);
-      const report = await runStepsAsync(steps, onProgress);
-      if (query.skipsTradeOffs) lastSearch = {key: JSON.stringify([setting, query.today]), result: report};
-      return report;
-    }
-    if (query.type === "cheaperDesign") {
-      const steps = (await import("../search/offers.js")).findCheaperDesign(input, catalog, query.today);
-      return runStepsAsync(steps, onProgress);
-    }
-    if (query.type === "options") {
-      const searched = lastSearch?.key === JSON.stringify([setting, query.today]) ? lastSearch.result : undefined;
-      const steps = (await import("../offers/options.js")).findDesignOptionsInSteps(
-        input,
-        catalog,
-        query.today,
-        searched
-      );
-      return runStepsAsync(steps, onProgress);
-    }
-    if (query.type === "questions")
-      return (await import("../designs/offers/layout-advice.js")).answerLayoutQuestions(input, catalog, query.today);
-    if (query.type === "tiers")
-      return (await import("../designs/offers/components.js")).offerBomTiers(input, catalog, query.today);
-    if (query.type === "canary")
-      return (await import("../designs/offers/components.js")).offerCanary(input, catalog, query.today);
-    if (query.type === "nkpGuidance")
-      return (await import("../designs/offers/nkp-guidance.js")).describeNkpClusterGuidance(
-        plan(input, catalog),
-        catalog,
-        query.today
-      );
-    if (query.type === "metricsStore")
-      return (await import("../designs/offers/components.js")).offerOtherMetricsStore(input, catalog, query.today);
-    const forecast = getForecaster(catalog)(input, query.today);
-    if (query.type === "budget")
-      return (await import("../risk/budget.js")).simulateP90BudgetFromUrlQuery(forecast, uncertainty);
-    if (query.type === "path") return (await import("../growth/growth-path.js")).traceGrowth(forecast);
-    if (query.type === "pools") return (await import("./pool-outlook.js")).computePoolOutlook(forecast);
-    if (query.type === "cost") return (await import("../growth/annual-cost.js")).forecastAnnualCosts(forecast);
-    if (query.type === "hosting") return (await import("./hosting-cost.js")).computeHostingCost(forecast);
-    if (query.type === "limits")
-      return (await import("../growth/limits-forecast.js")).buildLimitUtilizationForecast(forecast);
-    if (query.type === "orders") return (await import("./orders.js")).buildOrdersForecast(forecast);
-    if (query.type === "approval") return (await import("../growth/approve.js")).approvePlan(forecast);
-    if (query.type === "forecast") return (await import("./overview.js")).buildOverviewPageGrowthForecast(forecast);
-    if (query.type === "overview") return (await import("./overview-details.js")).computeOverviewPageDetails(forecast);
-    return forecast.money;
+  async function answer({name, args = [], ...inputs}: QueryMessage, onProgress?: ProgressListener): Promise<unknown> {
+    const catalog = await catalogFor(inputs);
+    const context: Context = {
+      ...inputs,
+      catalog,
+      scenario: completeScenario(inputs.input, catalog),
+      forecast: () => getForecaster(catalog)(inputs.input, inputs.today),
+      inSteps: (steps) => runStepsAsync(steps, onProgress)
+    };
+    const query: Query = queries[name];
+    return query.run(context, ...(args as unknown[] as never[]));
   }
 
   return {answer: answer as PlannerQueryService["answer"]};

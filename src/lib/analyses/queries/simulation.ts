@@ -1,58 +1,34 @@
 // Answers the queries that need a Monte Carlo simulation. A page that sends none of them never loads this module.
 
-import {memoize} from "../../common/engine/memoize.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {resolveForecastInputs} from "../../model/fleet/projection.js";
-import {plan} from "../../model/plan/plan.js";
-import type {FleetGrowthMonteCarloResults} from "../risk/growth-risk.js";
-import {simulateGrowthRisk} from "../risk/growth-risk.js";
+import {type Plan, plan} from "../../model/plan/plan.js";
+import {type FleetGrowthMonteCarloResults, simulateGrowthRisk} from "../risk/growth-risk.js";
 import {parseSimulationUrlQuery} from "../risk/link.js";
 import {keepValidDistributionOverrides} from "../risk/overrides.js";
-import {type DistributionOverridesByParameterId, listUncertainModelParameters} from "../risk/parameters.js";
-import {type MonteCarloReportWithRawSamples, simulatePlanRisk} from "../risk/risk.js";
-import {
-  computeOutcomeSensitivity,
-  planAtParameterExtremes,
-  type SimulatedPlansAtParameterExtremes
-} from "../risk/sensitivity.js";
-import type {PlannerQuery, PlannerQueryInputs, PlannerQueryName, PlannerQueryResults} from "./protocol.js";
+import {listUncertainModelParameters} from "../risk/parameters.js";
+import {simulatePlanRisk} from "../risk/risk.js";
+import {computeOutcomeSensitivity, type OutcomeSensitivity, planAtParameterExtremes} from "../risk/sensitivity.js";
 
-/** A completed simulation of one scenario, from which several queries can be answered. */
-export interface CachedMonteCarloRun {
-  readonly catalog: Catalog;
-  readonly run: MonteCarloReportWithRawSamples;
-  /**
-   * Returns the plans with each uncertain parameter at its low and high value, for the sensitivity analysis. They are
-   * computed on first use.
-   */
-  readonly ends: () => SimulatedPlansAtParameterExtremes;
-  /** The parameter distributions that the user entered and that are valid for the plan. */
-  readonly marks: DistributionOverridesByParameterId;
-}
-
-type GrowthQuery = PlannerQuery & {readonly type: "growth"};
-
-/** Runs the Monte Carlo simulation of a scenario, with the settings in the URL query string `uncertainty`. */
-export function simulateScenario({input, uncertainty}: PlannerQueryInputs, catalog: Catalog): CachedMonteCarloRun {
-  const {uncertainty: requested} = parseSimulationUrlQuery(uncertainty);
-  const planned = plan(input, catalog);
-  const marks = keepValidDistributionOverrides(requested.marks, listUncertainModelParameters(planned, catalog, {}));
-  const run = simulatePlanRisk(input, catalog, {marks, seed: requested.seed, draws: requested.draws});
+/** Reads the simulation settings of a URL query string, and drops the ranges that do not apply to the plan. */
+function readSettings(planned: Plan, catalog: Catalog, query: string) {
+  const {marks, seed, draws} = parseSimulationUrlQuery(query).uncertainty;
   return {
-    catalog,
-    run,
-    ends: memoize(() => planAtParameterExtremes(input, catalog, run.risk.parameters)),
-    marks
+    marks: keepValidDistributionOverrides(marks, listUncertainModelParameters(planned, catalog, {})),
+    seed,
+    draws
   };
 }
 
-/** Answers a sensitivity or growth query from a completed simulation. */
-export function answerSimulationQuery(
-  simulation: CachedMonteCarloRun,
-  query: Extract<PlannerQuery, {type: "outcome" | "growth"}>
-): PlannerQueryResults[PlannerQueryName] {
-  if (query.type === "growth") return answerGrowthQuery(query, simulation);
-  return computeOutcomeSensitivity(query.outcome, simulation.run, simulation.ends());
+/** Simulates how much each uncertain parameter affects the amortized monthly cost. */
+export function simulateCostSensitivity(
+  input: ScenarioInput,
+  catalog: Catalog,
+  uncertainty: string
+): OutcomeSensitivity {
+  const run = simulatePlanRisk(input, catalog, readSettings(plan(input, catalog), catalog, uncertainty));
+  return computeOutcomeSensitivity("month", run, planAtParameterExtremes(input, catalog, run.risk.parameters));
 }
 
 /**
@@ -61,11 +37,14 @@ export function answerSimulationQuery(
  */
 const MAX_GROWTH_SIMULATIONS = 500;
 
-function answerGrowthQuery(
-  {today}: GrowthQuery,
-  {catalog, run, marks}: CachedMonteCarloRun
+export function simulateGrowth(
+  input: ScenarioInput,
+  catalog: Catalog,
+  today: string,
+  uncertainty: string
 ): FleetGrowthMonteCarloResults {
-  const growth = resolveForecastInputs(run.risk.plan.scenario, today);
-  const {draws, seed} = run.risk;
-  return simulateGrowthRisk(growth, catalog, {marks, seed, draws: Math.min(draws, MAX_GROWTH_SIMULATIONS)});
+  const planned = plan(input, catalog);
+  const settings = readSettings(planned, catalog, uncertainty);
+  const draws = Math.min(settings.draws, MAX_GROWTH_SIMULATIONS);
+  return simulateGrowthRisk(resolveForecastInputs(planned.scenario, today), catalog, {...settings, draws});
 }

@@ -42,6 +42,8 @@ export interface Capacity {
   readonly within: (kinds?: readonly ResourceKind[]) => Ceiling;
   /** Returns the largest fleet within one resource. */
   readonly ofResource: (resource: Pick<ResourceUse, "id" | "kind">) => Ceiling;
+  /** Returns whether one resource carries a fleet. All resources of a kind share one plan, so it needs no search. */
+  readonly carries: (resource: Pick<ResourceUse, "id" | "kind">, clusters: number) => boolean;
   /** Returns the capacity of the pools with the given BOM line IDs. */
   readonly ofPool: (lineIds: readonly string[]) => PoolCapacity;
   /** Returns the plan that is evaluated for a kind of resource, with the fleet scaled to a number of clusters. */
@@ -142,6 +144,7 @@ export function findCapacity(current: Plan, options: CapacityOptions = {}): Capa
     keepsPools,
     within,
     ofResource: ({id, kind}) => searchOne(measure([kind], (use) => use.id === id)),
+    carries: ({id, kind}, clusters) => !listUses(clusters, kind).some((use) => use.id === id && isExhausted(use)),
     ofPool,
     planAt
   };

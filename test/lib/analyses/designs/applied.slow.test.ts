@@ -17,9 +17,6 @@ import {describeNkpClusterGuidance} from "../../../../src/lib/analyses/designs/o
 import {buildDesignReport} from "../../../../src/lib/analyses/designs/report.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {ForecastCostTotals} from "../../../../src/lib/analyses/growth/money.js";
-import {findDesignOptions} from "../../../../src/lib/analyses/offers/options.js";
-import {describeBomTierPrice} from "../../../../src/lib/analyses/offers/price-change.js";
-import {compareClusterLayoutsOverForecast} from "../../../../src/lib/analyses/queries/layout-forecast.js";
 import {computePoolP90} from "../../../../src/lib/analyses/queries/ranges.js";
 import {createPlannerQueryService} from "../../../../src/lib/analyses/queries/service.js";
 import {memoize} from "../../../../src/lib/common/engine/memoize.js";

@@ -3,15 +3,17 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {assessDesign} from "../../../../src/lib/analyses/designs/assessment/assess.js";
-import {buildDesignReport, getCurrentDesign} from "../../../../src/lib/analyses/designs/report.js";
+import {offerCheaperDesign} from "../../../../src/lib/analyses/designs/offers/recommendation.js";
+import {buildDesignReport} from "../../../../src/lib/analyses/designs/report.js";
 import {
   type DesignSearchResult,
+  getCurrentDesign,
   searchDesigns,
   searchDesignsInSteps
 } from "../../../../src/lib/analyses/designs/search.js";
 import {runSteps} from "../../../../src/lib/analyses/designs/steps.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
-import {findCheaperDesign, offerCheaperDesign} from "../../../../src/lib/analyses/search/offers.js";
+import {findCheaperDesign} from "../../../../src/lib/analyses/queries/designs.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import {getCatalog, realisticFleet, toScenario} from "../../../sizing-properties/fleets.js";

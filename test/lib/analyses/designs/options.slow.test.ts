@@ -1,5 +1,4 @@
 import {describe, expect, test} from "vitest";
-import {type DesignRole, findDesignOptions} from "../../../../src/lib/analyses/offers/options.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";

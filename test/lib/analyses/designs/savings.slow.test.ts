@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {buildDecisionMemo, summarizeSelectedPlan} from "../../../../src/lib/analyses/compare/memo.js";
-import {areSavingsExclusive, findWaysToSave, type Saving} from "../../../../src/lib/analyses/designs/offers/savings.js";
+import {areSavingsExclusive, findWaysToSave} from "../../../../src/lib/analyses/designs/offers/savings.js";
 import {buildDesignReport} from "../../../../src/lib/analyses/designs/report.js";
 import {runSteps} from "../../../../src/lib/analyses/designs/steps.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";

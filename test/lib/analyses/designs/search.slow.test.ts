@@ -1,12 +1,12 @@
 import {min} from "d3-array";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {applyChanges, assessDesign} from "../../../../src/lib/analyses/designs/assessment/assess.js";
+import {assessDesign} from "../../../../src/lib/analyses/designs/assessment/assess.js";
 import {findRequirementMisses} from "../../../../src/lib/analyses/designs/assessment/requirements.js";
+import {applyChanges} from "../../../../src/lib/analyses/designs/candidates/settings.js";
 import {listDesignSpace} from "../../../../src/lib/analyses/designs/candidates/space.js";
 import {qualifies, searchDesigns} from "../../../../src/lib/analyses/designs/search.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
-import {sampleFleet} from "../../../../src/lib/analyses/search/screen.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";

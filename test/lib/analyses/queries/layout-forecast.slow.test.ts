@@ -1,6 +1,5 @@
 import {describe, expect, test} from "vitest";
 import {buildExportedGrowthForecast} from "../../../../src/lib/analyses/growth/exported-forecast.js";
-import {compareClusterLayoutsOverForecast} from "../../../../src/lib/analyses/queries/layout-forecast.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";

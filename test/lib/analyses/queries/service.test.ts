@@ -2,9 +2,8 @@ import {describe, expect, test} from "vitest";
 import {forecastRemainingCapacity} from "../../../../src/lib/analyses/growth/capacity-table.js";
 import {buildExportedGrowthForecast} from "../../../../src/lib/analyses/growth/exported-forecast.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
-import type {PlannerQueryInputs} from "../../../../src/lib/analyses/queries/protocol.js";
+import type {PlannerQueryInputs} from "../../../../src/lib/analyses/queries/context.js";
 import {createPlannerQueryService} from "../../../../src/lib/analyses/queries/service.js";
-import {simulateScenario} from "../../../../src/lib/analyses/queries/simulation.js";
 import {parseSimulationUrlQuery} from "../../../../src/lib/analyses/risk/link.js";
 import {simulatePlanRisk} from "../../../../src/lib/analyses/risk/risk.js";
 import {

@@ -7,7 +7,6 @@ import {forecastRemainingCapacity} from "../../../../src/lib/analyses/growth/cap
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {projectMonthlyFleets} from "../../../../src/lib/analyses/growth/growth-path.js";
 import {buildOrderSchedule} from "../../../../src/lib/analyses/growth/orders/table.js";
-import {compareClusterLayoutsOverForecast} from "../../../../src/lib/analyses/queries/layout-forecast.js";
 import {simulateCostPercentiles} from "../../../../src/lib/analyses/risk/risk.js";
 import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
 import {withPriceBooks} from "../../../../src/lib/inputs/catalog/catalog-prices.js";

@@ -9,14 +9,15 @@ import {lowerFirst, upperFirst} from "../../../common/text/format.js";
 import {formatMessage} from "../../../inputs/catalog/messages.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {getProviderMetadata} from "../../../inputs/catalog/vocabulary.js";
-import {type FieldKey, fieldKeys, type ScenarioInput, scenarioFields} from "../../../inputs/scenario/fields.js";
+import type {ScenarioInput} from "../../../inputs/scenario/fields.js";
 import {GLOBAL_REGION} from "../../../inputs/scenario/parse.js";
 import {getRegionProvider, usesHybridHub} from "../../../inputs/scenario/region-providers.js";
+import {completeScenario} from "../../../inputs/scenario/scenario.js";
 import {getCapacityLimitRow} from "../../../model/base/context.js";
 import {formatForecastDate} from "../../../model/base/forecast-dates.js";
 import {isWorkable} from "../../../model/evaluation/violations.js";
-import {type FailoverReserve, resolveFailoverReserve} from "../../../model/placement/failover-policy.js";
-import {includesStandby, type ManagementClusterLayoutId} from "../../../model/placement/placement.js";
+import type {FailoverReserve} from "../../../model/placement/failover-policy.js";
+import type {ManagementClusterLayoutId} from "../../../model/placement/placement.js";
 import type {Plan} from "../../../model/plan/plan.js";
 import {isOnExistingHosts} from "../../../notices/headline.js";
 import {choosesServers} from "../../../notices/server-notices.js";
@@ -29,6 +30,14 @@ import {getLayoutNameAndDescription} from "../candidates/describe.js";
 import {listCrossRegionConnections, listRegionPairRtts} from "../candidates/latency.js";
 import {explainWhyLayoutIsRuledOut} from "../candidates/layouts.js";
 import {
+  applyChanges,
+  automaticManagement,
+  type Fleet,
+  getKeptReserve,
+  hasOnlyControlPlaneNodes,
+  omitUnchanged
+} from "../candidates/settings.js";
+import {
   type CheckedMonth,
   findRequirementMisses,
   formatLaterDate,
@@ -36,7 +45,8 @@ import {
   listPeaks,
   type RequirementMiss
 } from "./requirements.js";
-import {describeTradeOff, hasOnlyControlPlaneNodes} from "./trade-offs.js";
+import {type CostParts, splitTco} from "./tco-parts.js";
+import {describeTradeOff, isAutomatic} from "./trade-offs.js";
 
 /** What a scenario costs over its forecast, how resilient it is today, and which requirements it misses. */
 export interface DesignAssessment {
@@ -66,6 +76,7 @@ export interface DesignAssessment {
   readonly peakAmortizedMonthly: number;
   /** The TCO over the planning horizon, in USD. */
   readonly tco: number;
+  readonly tcoParts: CostParts;
   /** The number of months in the TCO. */
   readonly months: number;
 
@@ -87,14 +98,6 @@ export interface DesignAssessment {
   readonly tradeOff: string;
 }
 
-/** Returns a scenario with changes applied. Settings that return to their defaults are left out. */
-export function applyChanges(input: ScenarioInput, changes: ScenarioInput): ScenarioInput {
-  const changed = {...input, ...changes};
-  const isKept = (key: FieldKey) =>
-    changed[key] !== undefined && !(key in changes && changed[key] === scenarioFields[key].default);
-  return Object.fromEntries(fieldKeys.filter(isKept).map((key) => [key, changed[key]]));
-}
-
 /** Says why a design is not recommended, in a few words. Returns "" for a design that qualifies. */
 export function describeDesignVerdict({fault, misses, drawback, tradeOff}: DesignAssessment): string {
   const problems = [...misses.map(({summary}) => summary), drawback, tradeOff].filter(Boolean);
@@ -107,7 +110,20 @@ export function describeDesignVerdict({fault, misses, drawback, tradeOff}: Desig
  * @throws Error if the catalog has no price book
  */
 export function assessDesign(input: ScenarioInput, catalog: Catalog, today: string): DesignAssessment {
-  return getAssessor(catalog)(applyChanges(input, {}), today);
+  return getAssessor(catalog)(completeScenario(input, catalog), today);
+}
+
+/** A set of changes with the result of its forecast. */
+export interface Candidate {
+  readonly changes: ScenarioInput;
+  readonly design: DesignAssessment;
+}
+
+export function assessCandidate(changes: ScenarioInput, {input, scenario, catalog, today}: Fleet): Candidate {
+  return {
+    changes: omitUnchanged(changes, scenario),
+    design: assessDesign(applyChanges(input, changes), catalog, today)
+  };
 }
 
 /** The search, the named layouts and the savings share designs, and so do consecutive searches. */
@@ -129,6 +145,7 @@ export function assessForecast(forecast: GrowthForecast): DesignAssessment {
   const last = forecast.months.at(-1) as GrowthForecastMonth;
   const misses = findRequirementMisses(months, catalog);
   const fault = explainRejection(months, catalog);
+  const movedClusters = sum(forecast.periods, (period) => countMovedClusters(period, forecast));
 
   return {
     ...describeDesign(plan, last, catalog),
@@ -136,7 +153,7 @@ export function assessForecast(forecast: GrowthForecast): DesignAssessment {
     managementClusters: plan.management.clusters,
     finalManagementClusters: last.period.plan.management.clusters,
     failoverReserve: getKeptReserve(plan),
-    movedClusters: sum(forecast.periods, (period) => countMovedClusters(period, forecast)),
+    movedClusters,
     earlyScaleOut: findEarlyScaleOut(forecast),
     hardware: describePurchases(forecast),
     upfront: money.atStart,
@@ -144,6 +161,7 @@ export function assessForecast(forecast: GrowthForecast): DesignAssessment {
     amortizedMonthly: money.amortizedMonthly,
     peakAmortizedMonthly: max(months, getBudgetedUsd) ?? 0,
     tco: money.tco,
+    tcoParts: splitTco(forecast),
     months: money.months,
     recoveryMinutes: findSlowestRecovery(plan, catalog).minutes,
     blastRadius: countLargestShare(plan) / plan.scenario.clusters,
@@ -152,14 +170,14 @@ export function assessForecast(forecast: GrowthForecast): DesignAssessment {
     misses,
     fault,
     drawback: fault ? "" : findDrawback(months, catalog),
-    tradeOff: describeTradeOff(months, catalog)
+    tradeOff: describeTradeOff(months, countAddedMoves(movedClusters, forecast), catalog)
   };
 }
 
-/** Returns the reserve that a plan really has. A single management cluster has none, whatever the scenario asks for. */
-export function getKeptReserve({management, scenario}: Plan): FailoverReserve {
-  if (includesStandby(management)) return "standby";
-  return management.clusters > (management.environments?.length ?? 1) ? resolveFailoverReserve(scenario) : "none";
+/** Counts the workload clusters that a forecast moves beyond those that the automatic plan moves. */
+function countAddedMoves(moved: number, {growth: {scenario, today}, catalog}: GrowthForecast): number {
+  if (!moved || isAutomatic(scenario) || scenario.lockHardware) return 0;
+  return Math.max(0, moved - assessDesign({...scenario, ...automaticManagement}, catalog, today).movedClusters);
 }
 
 function describeDesign(plan: Plan, last: GrowthForecastMonth, catalog: Catalog) {
@@ -195,7 +213,7 @@ export function explainRejection(months: readonly CheckedMonth[], catalog: Catal
 
   const problem = explainWhyLayoutIsRuledOut(month.plan) || formatMessage(catalog, "design/unpriced");
   const date = formatLaterDate(month, index);
-  return date ? formatMessage(catalog, "design/from", {date, problem}) : problem;
+  return date ? formatMessage(catalog, "design/from", {date: upperFirst(date), problem}) : problem;
 }
 
 /** Returns a phrase if a design uses up headroom that more management clusters would keep, or has a slow link. */

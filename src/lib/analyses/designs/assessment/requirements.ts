@@ -8,11 +8,16 @@ import type {Catalog} from "../../../inputs/catalog/tables.js";
 import type {Scenario} from "../../../inputs/scenario/fields.js";
 import {formatForecastDate} from "../../../model/base/forecast-dates.js";
 import type {Plan} from "../../../model/plan/plan.js";
-import {countLargestShare, findSlowestRecovery} from "../../failure/resilience.js";
+import {
+  countAllowedClusters,
+  countLargestShare,
+  findSlowestRecovery,
+  meetsBlastRadius
+} from "../../failure/resilience.js";
 import type {GrowthForecast} from "../../growth/forecast.js";
 import type {GrowthForecastMonth} from "../../growth/forecast-month.js";
 import {findLastCoveredMonth} from "../../growth/orders/schedule.js";
-import {findSurvivalObstacle, survivedFailureLabels} from "./survival.js";
+import {findRecoveryObstacle, findSurvivalObstacle, survivedFailureLabels} from "./survival.js";
 
 /** The scenario fields that state a requirement, in display order. */
 export const requirementIds = ["survive", "rtoMinutes", "maxBlastRadius", "budget"] as const;
@@ -24,6 +29,8 @@ export interface CheckedMonth {
   readonly plan: Plan;
   readonly fleet?: {readonly month: number; readonly date: string};
   readonly cost?: LowPlanHigh | undefined;
+  /** Whether the month stands for its whole purchase period, so that a miss can begin earlier. */
+  readonly isPeak?: boolean;
 }
 
 /** A requirement that a design misses in at least one month. */
@@ -51,13 +58,6 @@ interface Measure {
 
 /** Formats an RTO in whole minutes, so that it can be compared with the requirement at a glance. */
 export const formatMinutes = (minutes: number): string => `${formatNumber(Math.round(minutes))} min`;
-
-/** Returns the most workload clusters that one management cluster may have under a blast radius limit in percent. */
-const countAllowedClusters = (percent: number, {scenario}: Plan): number =>
-  Math.ceil((percent * scenario.clusters) / 100 - 1e-9);
-
-export const meetsBlastRadius = (plan: Plan, percent: number): boolean =>
-  countLargestShare(plan) <= countAllowedClusters(percent, plan);
 
 const measures: Readonly<Record<NumericRequirementId, Measure>> = {
   rtoMinutes: {
@@ -95,6 +95,7 @@ export function listPeaks(forecast: GrowthForecast): CheckedMonth[] {
   const {current, periods, months} = forecast;
   const peaks = periods.map((period) => ({
     plan: period.plan,
+    isPeak: true,
     fleet: findLastCoveredMonth(forecast, period.start).fleet,
     cost: greatest(
       months.filter((month) => month.period === period),
@@ -113,7 +114,9 @@ export function findForecastMisses(forecast: GrowthForecast): RequirementMiss[] 
   if (misses.every(({month}) => month === 0)) return misses;
 
   const everyMonth = [
-    ...peaks.map((peak, index) => (index ? {...peak, cost: months[peak.fleet?.month ?? 0]?.cost} : peak)),
+    ...peaks.map((peak, index) =>
+      index ? {...peak, isPeak: false, cost: months[peak.fleet?.month ?? 0]?.cost} : peak
+    ),
     ...months.slice(1)
   ];
   return findRequirementMisses(
@@ -132,15 +135,49 @@ export function findRequirementMisses(months: readonly CheckedMonth[], catalog: 
 
     const target = scenario[id];
     if (target === "none") return [];
-    return (
-      checkNumber(id, target, months, catalog) ?? (id === "budget" ? checkPrices(months, catalog) : undefined) ?? []
-    );
+
+    const miss = checkNumber(id, target, months, catalog);
+    if (id === "budget") return miss ?? checkPrices(months, catalog) ?? [];
+
+    const shortage = id === "rtoMinutes" && checkRecoveryHardware(target, months, catalog);
+    if (!shortage) return miss ?? [];
+    return miss && miss.month < shortage.month ? {...miss, needed: null} : shortage;
   });
 }
 
-/** Formats a month's date for a message. Today's fleet has none. */
-export const formatLaterDate = ({fleet}: CheckedMonth, index: number): string =>
-  index > 0 && fleet?.month ? formatForecastDate(fleet.date) : "";
+/** Says when a problem begins, such as "from May 2028", or "by May 2028" for a peak. Returns "" for today's fleet. */
+export const formatLaterDate = ({fleet, isPeak}: CheckedMonth, index: number): string =>
+  index > 0 && fleet?.month ? `${isPeak ? "by" : "from"} ${formatForecastDate(fleet.date)}` : "";
+
+/** Reports an RTO as missed if recovery has to wait for hardware. */
+function checkRecoveryHardware(
+  target: number,
+  months: readonly CheckedMonth[],
+  catalog: Catalog
+): RequirementMiss | undefined {
+  for (const [index, month] of months.entries()) {
+    const reason = findRecoveryObstacle(month.plan, target, catalog);
+    if (!reason) continue;
+
+    const describe = (shownTarget?: string) => {
+      const subject = formatMessage(catalog, "requirement/rtoMinutes", {target: shownTarget});
+      return formatMessage(catalog, "requirement-miss/hardware", {
+        subject,
+        date: formatLaterDate(month, index),
+        reason: shownTarget && reason
+      });
+    };
+    return {
+      requirement: "rtoMinutes",
+      month: month.fleet?.month ?? 0,
+      date: month.fleet?.date ?? null,
+      needed: null,
+      message: `${describe(formatMinutes(target))}.`,
+      summary: describe()
+    };
+  }
+  return undefined;
+}
 
 function checkSurvival(months: readonly CheckedMonth[], catalog: Catalog): RequirementMiss | undefined {
   for (const [index, month] of months.entries()) {
@@ -184,7 +221,7 @@ function checkNumber(
     date: formatLaterDate(first.month, first.index),
     // A share does not grow with the fleet, so its worst month is only a matter of rounding.
     worstSize: worstSize !== size && (id !== "maxBlastRadius" || first.index > 0) && worstSize,
-    worstDate: formatLaterDate(worst.month, worst.index)
+    worstDate: worst.index > 0 && worst.month.fleet && formatForecastDate(worst.month.fleet.date)
   };
   const describe = (variant: string, shownTarget?: string) => {
     const subject = formatMessage(catalog, `requirement/${id}`, {target: shownTarget});
@@ -196,7 +233,7 @@ function checkNumber(
     month: first.month.fleet?.month ?? 0,
     date: first.month.fleet?.date ?? null,
     needed: Math.ceil(worst.value),
-    message: `${describe(params.date ? "later" : "today", format(target))}.`,
+    message: `${describe(!params.date ? "today" : first.month.isPeak ? "peak" : "later", format(target))}.`,
     summary: describe("brief")
   };
 }

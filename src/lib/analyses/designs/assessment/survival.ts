@@ -1,10 +1,13 @@
-// Decides whether a plan survives the failure that its scenario names, without new hardware.
+// Decides whether a plan survives the failure that its scenario names, and recovers in time, without new hardware.
 
+import {sum} from "d3-array";
+import {evaluateAsNumbers} from "../../../common/engine/value.js";
 import {formatPercent, lowerFirst} from "../../../common/text/format.js";
 import type {MessageParams} from "../../../common/text/message-template.js";
 import {formatMessage} from "../../../inputs/catalog/messages.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {getBomRoleDisplayName} from "../../../inputs/catalog/vocabulary.js";
+import {getRegionPriceBookId} from "../../../inputs/scenario/region-providers.js";
 import {formatLimitUsage} from "../../../model/base/limits.js";
 import {
   failsOverWithinRegion,
@@ -14,8 +17,8 @@ import {
 import {usesHostedControlPlanes} from "../../../model/placement/placement.js";
 import type {Plan} from "../../../model/plan/plan.js";
 import {hasHardwareShortfall} from "../../failure/capacity.js";
-import {analyzeZoneClusterAndRegionOutages} from "../../failure/failure.js";
-import {losesQuorum} from "../../failure/losses.js";
+import {analyzeOutageImpactAndRecovery, analyzeZoneClusterAndRegionOutages} from "../../failure/failure.js";
+import {listFailureCases, losesQuorum} from "../../failure/losses.js";
 import {countRegionFailoverTargets, listFailoverTargets} from "../../failure/resilience.js";
 
 /** The name of each failure that a plan can be required to survive, for use in a sentence. */
@@ -91,4 +94,44 @@ function simulateFailures(plan: Plan, catalog: Catalog): Obstacle | undefined {
 
   const [limit] = rows.flatMap(({exceeds}) => exceeds);
   return limit === undefined ? undefined : ["limit", {limit}];
+}
+
+const MINUTES_PER_DAY = 1_440;
+
+/**
+ * Returns a clause that says why running clusters stay unmanaged until hardware arrives, or "" if they do not. A cloud
+ * supplies instances on demand, and a management cluster that nothing can take over from is rebuilt on its own hardware.
+ */
+export function findRecoveryObstacle(plan: Plan, rtoMinutes: number, catalog: Catalog): string {
+  const {scenario} = plan;
+  const {leadMonths: months, leadDays: days} = scenario;
+  if (scenario.priceBook !== "onprem" || (!months && days * MINUTES_PER_DAY < rtoMinutes)) return "";
+
+  const hasReserve = resolveFailoverReserve(scenario) !== "none" && !plan.evaluation.violations.pools.length;
+  for (const loss of evaluateAsNumbers(() => listFailureCases(plan, catalog))) {
+    const {scope, unmanaged} = loss;
+    if (scope === "site" || !unmanaged.clusters) continue;
+    if (
+      hasReserve &&
+      (scope === "management-cluster" ||
+        (scenario.survive === "region" && countRegionFailoverTargets(loss.region, plan)))
+    )
+      continue;
+    if (scope === "management-cluster" && !listFailoverTargets(loss, plan).length) continue;
+    if (getRegionPriceBookId(loss.region, scenario) !== "onprem") continue;
+
+    const {missing, outcome} = evaluateAsNumbers(() => analyzeOutageImpactAndRecovery(loss, plan, catalog));
+    const failure = survivedFailureLabels[scope];
+    if (outcome === "beyond-limits") return formatMessage(catalog, "recovery/limits", {failure});
+
+    // Clusters are managed again without the global tier.
+    const short = missing.byRole.filter(({role}) =>
+      plan.bill.some((line) => line.role === role && line.managementCluster)
+    );
+    if (!short.some(hasHardwareShortfall)) continue;
+
+    const amounts = {vcpu: sum(short, ({vcpu}) => vcpu), memoryGiB: sum(short, ({memoryGiB}) => memoryGiB)};
+    return formatMessage(catalog, "recovery/hardware", {failure, ...amounts, months, days});
+  }
+  return "";
 }

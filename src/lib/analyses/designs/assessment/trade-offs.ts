@@ -5,38 +5,31 @@ import {formatList, upperFirst} from "../../../common/text/format.js";
 import {getModelParameterRow} from "../../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../../inputs/catalog/messages.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
-import type {FieldKey, Scenario, ScenarioInput} from "../../../inputs/scenario/fields.js";
-import {getPlanOrigin, type Plan, plan} from "../../../model/plan/plan.js";
+import type {Scenario} from "../../../inputs/scenario/fields.js";
+import {type Plan, plan} from "../../../model/plan/plan.js";
 import {countLargestShare} from "../../failure/resilience.js";
+import {automaticManagement, hasChosenPools, hasOnlyControlPlaneNodes, omitUnchanged} from "../candidates/settings.js";
 import type {CheckedMonth} from "./requirements.js";
 
-/** The settings that let Headroom place the fewest management clusters that the fleet needs. */
-export const automaticPlacement = {
-  layout: "auto",
-  managementClusters: "auto",
-  minManagementClusters: "none",
-  scaleOutAt: "none"
-} as const satisfies ScenarioInput;
+export const isAutomatic = (scenario: Scenario): boolean =>
+  !Object.keys(omitUnchanged(automaticManagement, scenario)).length;
 
-const automaticManagement = {
-  ...automaticPlacement,
-  failoverReserve: "auto",
-  hybridManagement: "per-provider"
-} as const satisfies ScenarioInput;
+/** Plans the same fleet automatically. A period's fleet already includes its growth. */
+const planAutomatic = ({scenario, constraints}: Plan, catalog: Catalog): Plan =>
+  plan({...scenario, ...automaticManagement}, catalog, constraints.deployed && {minCounts: {}});
 
-export const hasChosenPools = ({pools, lockHardware}: Scenario): boolean => lockHardware || pools.length > 0;
-
-/** Returns whether no management cluster of a plan has workers or dedicated nodes. */
-export const hasOnlyControlPlaneNodes = (planned: Plan): boolean =>
-  getPlanOrigin(planned).sizing.sized.every(({rows}) => rows().length === 1); // The design would need prices.
-
-/** Says what a design gives up today or at the planning horizon, such as "Manages eu remotely". It can be "". */
-export function describeTradeOff(months: readonly CheckedMonth[], catalog: Catalog): string {
+/**
+ * Says what a design gives up today or at the planning horizon, such as "Manages eu remotely". It can be "".
+ *
+ * @param addedMoves how many more workload clusters the design moves than the automatic plan
+ */
+export function describeTradeOff(months: readonly CheckedMonth[], addedMoves: number, catalog: Catalog): string {
   const plans = [...new Set([months[0], months.at(-1)])].flatMap((month) => month?.plan ?? []);
   const regions = new Set(plans.flatMap((planned) => listRegionsMadeRemote(planned, catalog)));
   const testedClusters = getModelParameterRow(catalog, "hub-clusters").value;
   const params = {
     regions: formatList([...regions]),
+    addedMoves,
     dropsWorkers: plans.some((planned) => dropsWorkers(planned, catalog)),
     tested: plans.some((planned) => exceedsTestedSize(planned, testedClusters, catalog)) && testedClusters
   };
@@ -44,12 +37,12 @@ export function describeTradeOff(months: readonly CheckedMonth[], catalog: Catal
 }
 
 /** Lists the regions that have no management cluster in a plan, but have one in the automatic plan. */
-function listRegionsMadeRemote({management, scenario}: Plan, catalog: Catalog): string[] {
+function listRegionsMadeRemote(planned: Plan, catalog: Catalog): string[] {
+  const {management, scenario} = planned;
   const remote = management.regions.filter(({managementClusters}) => !managementClusters).map(({name}) => name);
-  const isAutomatic = Object.entries(automaticManagement).every(([key, value]) => scenario[key as FieldKey] === value);
-  if (!remote.length || isAutomatic || scenario.lockHardware) return [];
+  if (!remote.length || isAutomatic(scenario) || scenario.lockHardware) return [];
 
-  const {regions} = plan({...scenario, ...automaticManagement}, catalog).management;
+  const {regions} = planAutomatic(planned, catalog).management;
   return regions.flatMap(({name, managementClusters}) => (managementClusters && remote.includes(name) ? name : []));
 }
 
@@ -57,7 +50,7 @@ function listRegionsMadeRemote({management, scenario}: Plan, catalog: Catalog): 
 function exceedsTestedSize(planned: Plan, testedClusters: number, catalog: Catalog): boolean {
   const {scenario} = planned;
   if (countLargestShare(planned) <= testedClusters || scenario.lockHardware) return false;
-  return countLargestShare(plan({...scenario, ...automaticManagement}, catalog)) <= testedClusters;
+  return countLargestShare(planAutomatic(planned, catalog)) <= testedClusters;
 }
 
 /** Returns whether the compact topology removes workers that the standard topology has. */

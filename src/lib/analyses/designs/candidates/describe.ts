@@ -102,7 +102,10 @@ export interface LayoutCostRow {
  * Builds a table of monthly costs by layout. Each cost that differs between layouts has a row, and the last row sums
  * the costs that are the same in all layouts.
  */
-export function buildLayoutCostTable(options: readonly EvaluatedManagementLayout[], catalog: Catalog): LayoutCostRow[] {
+export function buildLayoutCostTable(
+  options: readonly Pick<EvaluatedManagementLayout, "id" | "plan">[],
+  catalog: Catalog
+): LayoutCostRow[] {
   const breakdowns = options.map(({id, plan}) => ({id, parts: evaluateAsNumbers(() => breakDownCost(plan, catalog))}));
   const listed = sort(
     breakdowns.flatMap(({parts}) => parts),

@@ -6,14 +6,7 @@ import {formatMessage} from "../../../inputs/catalog/messages.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {getBomRoleDisplayName} from "../../../inputs/catalog/vocabulary.js";
 import type {Region} from "../../../inputs/scenario/field-kinds.js";
-import {
-  managementLayoutIds,
-  type Scenario,
-  type ScenarioInput,
-  scenarioFields
-} from "../../../inputs/scenario/fields.js";
-import {isHybridFleet, usesHybridHub} from "../../../inputs/scenario/region-providers.js";
-import {completeScenario} from "../../../inputs/scenario/scenario.js";
+import {managementLayoutIds, type ScenarioInput, scenarioFields} from "../../../inputs/scenario/fields.js";
 import {formatLimitUsage} from "../../../model/base/limits.js";
 import {isWorkable} from "../../../model/evaluation/violations.js";
 import {isSingleRegionLayout, type ManagementClusterLayoutId} from "../../../model/placement/placement.js";
@@ -47,44 +40,6 @@ export function planAllLayouts(input: ScenarioInput, catalog: Catalog): Evaluate
     const figures = evaluateAsNumbers(() => computeLayoutBlastRadiusAndLatency(planned.plan, catalog));
     return {id, isCurrent: planned.plan === current, ...planned, ...figures};
   });
-}
-
-/**
- * Plans a fleet in every layout. If the Regional layout leaves a region without a management cluster, the list also has
- * a variant with one in every region, which has a smaller blast radius.
- */
-export function planLayoutsWithVariants(input: ScenarioInput, catalog: Catalog): EvaluatedManagementLayout[] {
-  const countRegions = ({management}: Plan) =>
-    management.regions.filter(({managementClusters}) => managementClusters).length;
-
-  const scenario = completeScenario(input, catalog);
-  if (isHybridFleet(scenario)) return planHybridLayouts(input, scenario, catalog);
-
-  return planAllLayouts(input, catalog).flatMap((option) => {
-    if (option.id !== "regional" || countRegions(option.plan) === option.plan.scenario.regions.length) return option;
-
-    const variantInput = {...option.input, layout: "regional", managementClusters: "auto"} as const;
-    const variant = plan(variantInput, catalog);
-    if (countRegions(variant) <= countRegions(option.plan)) return option;
-
-    const figures = evaluateAsNumbers(() => computeLayoutBlastRadiusAndLatency(variant, catalog));
-    return [option, {...option, ...figures, isCurrent: false, input: variantInput, plan: variant}];
-  });
-}
-
-/** Plans a hybrid fleet in every layout with management clusters per provider, and with one hub for all providers. */
-function planHybridLayouts(input: ScenarioInput, scenario: Scenario, catalog: Catalog): EvaluatedManagementLayout[] {
-  const isHub = usesHybridHub(scenario);
-  const automatic = {...input, layout: "auto", managementClusters: "auto"} as const;
-  const perProvider = planAllLayouts(isHub ? {...automatic, hybridManagement: "per-provider"} : input, catalog);
-
-  const hubInput: ScenarioInput = isHub ? input : {...automatic, hybridManagement: "hub"};
-  const hub = plan(hubInput, catalog);
-  const figures = evaluateAsNumbers(() => computeLayoutBlastRadiusAndLatency(hub, catalog));
-  return [
-    {id: hub.management.layout, isCurrent: isHub, input: hubInput, plan: hub, hypothetical: false, ...figures},
-    ...perProvider.map((option) => ({...option, isCurrent: option.isCurrent && !isHub}))
-  ];
 }
 
 /**

@@ -14,9 +14,8 @@ import {
 } from "../../../model/placement/failover-policy.js";
 import {scaleScenarioToClusterCount} from "../../../model/placement/placement.js";
 import {estimateSingleClusterRecoveryMinutes} from "../../../model/placement/recovery-time.js";
-import {planSample, type SampledFleet} from "../../search/screen.js";
-import {meetsBlastRadius} from "../assessment/requirements.js";
-import {automaticPlacement, hasChosenPools, hasOnlyControlPlaneNodes} from "../assessment/trade-offs.js";
+import {meetsBlastRadius} from "../../failure/resilience.js";
+import {automaticPlacement, type Fleet, hasChosenPools, hasOnlyControlPlaneNodes} from "./settings.js";
 
 /** The most consecutive starting counts to try. A longer range is thinned out evenly. */
 const MAX_COUNTS = 8;
@@ -27,21 +26,24 @@ const LARGER_COUNT_FACTORS = [1.5, 2];
 export type CandidateSeries = readonly ScenarioInput[];
 
 /**
- * Lists every candidate that can be recommended. The search screens this space in stages, and the tests forecast all of
+ * Lists every candidate that can be recommended. The search skips the parts that cannot win, and the tests forecast all of
  * it.
  */
-export function listDesignSpace(fleet: SampledFleet): ScenarioInput[] {
+export function listDesignSpace(fleet: Fleet): ScenarioInput[] {
   const placements = listPlacements(listRequiredReserves(fleet.scenario), fleet).flat();
   return placements.flatMap((changes) => listTopologies(changes, fleet));
 }
 
 /** Returns the kinds of reserve that a recommended design can have. A reserve that the user asked for is kept. */
 export function listRequiredReserves(scenario: Scenario): FailoverReserve[] {
-  return requiresFailover(scenario) || resolveFailoverReserve(scenario) !== "none" ? ["spread", "standby"] : ["none"];
+  if (requiresFailover(scenario) || resolveFailoverReserve(scenario) !== "none") return ["spread", "standby"];
+
+  // On premises, an RTO can depend on spare hardware.
+  return scenario.rtoMinutes !== "none" && scenario.priceBook === "onprem" ? ["none", "spread", "standby"] : ["none"];
 }
 
 /** Lists the layouts and growth policies for the given kinds of reserve. */
-export function listPlacements(reserves: readonly FailoverReserve[], fleet: SampledFleet): CandidateSeries[] {
+export function listPlacements(reserves: readonly FailoverReserve[], fleet: Fleet): CandidateSeries[] {
   const {scenario} = fleet;
   const layouts = scenario.regions.length > 1 ? (["auto", "regional", "multi"] as const) : (["auto"] as const);
   const perProvider: ScenarioInput = isHybridFleet(scenario) ? {hybridManagement: "per-provider"} : {};
@@ -81,7 +83,7 @@ export function listHubs(scenario: Scenario): ScenarioInput[] {
 }
 
 /** Lists the scale-out thresholds that keep a restore within the RTO, with and without rebuilding a cluster first. */
-function listThresholds(fleet: SampledFleet): Scenario["scaleOutAt"][] {
+function listThresholds(fleet: Fleet): Scenario["scaleOutAt"][] {
   const {rtoMinutes, regions} = fleet.scenario;
   if (rtoMinutes === "none") return ["none"];
 
@@ -94,8 +96,8 @@ function listThresholds(fleet: SampledFleet): Scenario["scaleOutAt"][] {
 }
 
 /** Returns the most workload clusters that can be restored within `minutes`, in the month with the largest clusters. */
-function countRestorableClusters(minutes: number, survivors: number, {scenario, samples, peak, catalog}: SampledFleet) {
-  const densest = greatest(samples, ({clusters, machines}) => machines / clusters) as MonthlyFleetSize;
+function countRestorableClusters(minutes: number, survivors: number, {scenario, months, peak, catalog}: Fleet) {
+  const densest = greatest(months, ({clusters, machines}) => machines / clusters) as MonthlyFleetSize;
   const template = withFleetSize(scenario, densest) as Scenario;
   const estimateMinutes = (clusters: number) =>
     evaluateAsNumbers(() => {
@@ -108,13 +110,13 @@ function countRestorableClusters(minutes: number, survivors: number, {scenario, 
 }
 
 /** Lists a policy at the counts from the fewest that it allows today to a few more than it needs at the peak. */
-function listStartingCounts(policy: ScenarioInput, fleet: SampledFleet): CandidateSeries {
-  const {scenario, samples, peak} = fleet;
+export function listStartingCounts(policy: ScenarioInput, fleet: Fleet): CandidateSeries {
+  const {scenario} = fleet;
   const maxCount = Math.min(scenarioFields.managementClusters.max, scenario.clusters);
-  const fewest = planSample(policy, samples[0], fleet).management.clusters;
+  const fewest = fleet.planToday(policy).management.clusters;
 
   const first = Math.max(fewest + 1, countForBlastRadius(policy, fewest, maxCount, fleet));
-  const atPeak = Math.max(first - 1, planSample(policy, peak, fleet).management.clusters);
+  const atPeak = Math.max(first - 1, fleet.planPeak(policy).management.clusters);
   const last = atPeak + Math.max(2, policy.layout === "multi" ? 0 : scenario.regions.length);
   const step = Math.max(1, (last - first) / (MAX_COUNTS - 1));
 
@@ -124,26 +126,26 @@ function listStartingCounts(policy: ScenarioInput, fleet: SampledFleet): Candida
 }
 
 /** Returns the fewest management clusters that meet the blast radius limit, or 0 if there is none or none do. */
-function countForBlastRadius(policy: ScenarioInput, fewest: number, maxCount: number, fleet: SampledFleet): number {
+function countForBlastRadius(policy: ScenarioInput, fewest: number, maxCount: number, fleet: Fleet): number {
   const {maxBlastRadius, clusters} = fleet.scenario;
   if (maxBlastRadius === "none") return 0;
 
   const isEnough = (minManagementClusters: number) =>
-    [fleet.samples[0], fleet.peak].every((sample) =>
-      meetsBlastRadius(planSample({...policy, minManagementClusters}, sample, fleet), maxBlastRadius)
+    [fleet.planToday, fleet.planPeak].every((planWith) =>
+      meetsBlastRadius(planWith({...policy, minManagementClusters}), maxBlastRadius)
     );
   const evenCount = Math.ceil(clusters / Math.ceil((clusters * maxBlastRadius) / 100));
   return range(Math.max(fewest, evenCount), maxCount + 1).find(isEnough) ?? 0;
 }
 
 /** Returns a placement with each highly available topology that applies to it. A single node is kept if it was chosen. */
-export function listTopologies(changes: ScenarioInput, fleet: SampledFleet): ScenarioInput[] {
-  const {scenario, peak} = fleet;
+export function listTopologies(changes: ScenarioInput, fleet: Fleet): ScenarioInput[] {
+  const {scenario} = fleet;
   const keepsSingleNode = scenario.managementTopology === "single-node" && scenario.survive !== "zone";
   if (hasChosenPools(scenario) || keepsSingleNode) return [changes];
 
   const standard = {...changes, managementTopology: "standard"} as const;
   const compact = {...changes, managementTopology: "compact"} as const;
-  const isCompact = (candidate: ScenarioInput) => hasOnlyControlPlaneNodes(planSample(candidate, peak, fleet));
+  const isCompact = (candidate: ScenarioInput) => hasOnlyControlPlaneNodes(fleet.planPeak(candidate));
   return isCompact(compact) && !isCompact(standard) ? [standard, compact] : [standard];
 }

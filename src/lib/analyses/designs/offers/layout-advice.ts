@@ -13,8 +13,9 @@ import {countManageableClusters} from "../../../model/plan/capacity.js";
 import {type Plan, plan} from "../../../model/plan/plan.js";
 import {describeManagementClusters, formatUpfrontAndMonthlyPayments} from "../../../notices/headline.js";
 import {shouldUsePullBasedGitOps} from "../../../notices/layout-notices.js";
-import {applyChanges, assessDesign} from "../assessment/assess.js";
+import {assessDesign} from "../assessment/assess.js";
 import {layoutQuestions} from "../candidates/questions.js";
+import {applyChanges} from "../candidates/settings.js";
 import {priceOffer} from "./offer.js";
 
 /** The scenario settings that let Headroom choose the management cluster layout and count. */
@@ -101,7 +102,7 @@ export function describeAdvisedLayout(
   const sentences = [
     formatMessage(catalog, `layout-advice/${isPulling ? "pull" : "managed"}`, params),
     !isCurrent &&
-      formatMessage(catalog, "layout-advice/compared", {price: priceOffer(input, changes, catalog, today).priceWithTco})
+      formatMessage(catalog, "layout-advice/compared", {price: priceOffer(input, changes, catalog, today).price})
   ];
   return {
     layout: isPulling ? "none" : advised.management.layout,
@@ -134,7 +135,7 @@ export function answerLayoutQuestions(input: ScenarioInput, catalog: Catalog, to
     const needsOtherLayout = isLayoutFixed && !followsItsRules(planWithChanges(answer));
     const changes = needsOtherLayout ? {...automaticLayout, ...answer} : answer;
     const other = planWithChanges(changes);
-    const {priceWithTco: price, amortizedChange, changesCost} = priceOffer(input, changes, catalog, today);
+    const {price, amortizedChange, changesCost} = priceOffer(input, changes, catalog, today);
 
     const managers = describeManagementClusters(other, catalog);
     const isSame = !changesCost && haveSameManagementClusters(other, current);

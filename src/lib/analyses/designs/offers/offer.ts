@@ -2,22 +2,34 @@
 // offer changes the key figures by exactly the amounts that it showed.
 
 import {roundToCents} from "../../../common/engine/formula-compiler.js";
+import {formatUsdDelta} from "../../../common/text/format.js";
+import {formatMessage} from "../../../inputs/catalog/messages.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../../inputs/scenario/fields.js";
-import {describePriceChange, type PriceChange} from "../../offers/price-change.js";
-import {applyChanges, assessDesign, type DesignAssessment} from "../assessment/assess.js";
+import {formatTcoLabel} from "../../../model/cost/cost.js";
+import {assessDesign, type Candidate} from "../assessment/assess.js";
+import {applyChanges} from "../candidates/settings.js";
 
 /** A change of settings, with its cost compared with the scenario that it applies to. */
-export interface Offer extends PriceChange {
-  readonly changes: ScenarioInput;
-  /** The assessment of the scenario with `changes` applied. */
-  readonly design: DesignAssessment;
+export interface Offer extends Candidate {
+  /** The ID that distinguishes the offer from the others in its list. */
+  readonly id: string;
+  /** The change in words, such as "Commit for 3 years". */
+  readonly label: string;
+  /** What the user gains or gives up, such as "Requires arm64 images". It can be "". */
+  readonly note: string;
+  /** The change in payments and in TCO, such as "+$37/month; +$1,500 in 3-year TCO". */
+  readonly price: string;
+  /** The increase in TCO, in whole USD. It is negative for a saving. */
+  readonly addedUsd: number;
   /** The change in amortized cost, in USD per month. */
   readonly amortizedChange: number;
+  /** Whether any cost changes by a dollar or more. */
+  readonly changesCost: boolean;
 }
 
 /**
- * Prices `changes` against `input`.
+ * Prices `changes` against `input`. The caller adds the ID, the label and the note.
  *
  * @param today the current ISO date, in UTC
  * @throws Error if the catalog has no price book
@@ -26,10 +38,26 @@ export function priceOffer(input: ScenarioInput, changes: ScenarioInput, catalog
   const current = assessDesign(input, catalog, today);
   const design = assessDesign(applyChanges(input, changes), catalog, today);
 
+  // Pages round each figure, so the difference between the rounded figures is the one that a user can check.
+  const subtract = (key: "upfront" | "monthly" | "tco") => Math.round(design[key]) - Math.round(current[key]);
+  const format = (usd: number) => usd !== 0 && formatUsdDelta(usd);
+  const prices = [
+    formatMessage(catalog, "offer/payments", {
+      upfront: format(subtract("upfront")),
+      monthly: format(subtract("monthly"))
+    }),
+    formatMessage(catalog, "offer/tco", {change: format(subtract("tco")), label: formatTcoLabel(design.months)})
+  ].filter(Boolean);
+
   return {
+    id: "",
+    label: "",
+    note: "",
     changes,
     design,
+    price: prices.join("; ") || formatMessage(catalog, "offer/free"),
+    addedUsd: subtract("tco"),
     amortizedChange: roundToCents(design.amortizedMonthly - current.amortizedMonthly),
-    ...describePriceChange(current, design, catalog)
+    changesCost: prices.length > 0
   };
 }

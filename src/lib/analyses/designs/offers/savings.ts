@@ -12,26 +12,12 @@ import type {FieldKey, ScenarioInput} from "../../../inputs/scenario/fields.js";
 import {usesNewOnPremServers} from "../../../inputs/scenario/scenario.js";
 import {commitmentTermMonths} from "../../../model/cost/cost.js";
 import type {Plan} from "../../../model/plan/plan.js";
-import {planSample, type SampledFleet, sampleFleet} from "../../search/screen.js";
-import {applyChanges, assessDesign, type DesignAssessment} from "../assessment/assess.js";
+import {assessDesign, type DesignAssessment} from "../assessment/assess.js";
 import {formatMinutes} from "../assessment/requirements.js";
-import {hasChosenPools} from "../assessment/trade-offs.js";
-import type {RankedDesign} from "../search.js";
+import {applyChanges, type Fleet, hasChosenPools} from "../candidates/settings.js";
+import {isUsable, type RankedDesign} from "../search.js";
 import {mapInSteps, runPart, type Steps} from "../steps.js";
-
-/** A change of settings that lowers the TCO, and misses no requirement that the scenario meets. */
-export interface Saving {
-  readonly id: string;
-  /** The change in words, such as "Commit for 3 years". */
-  readonly label: string;
-  /** What the user gives up, such as "Requires arm64 images". It can be "". */
-  readonly tradeOff: string;
-  readonly changes: ScenarioInput;
-  /** The TCO in USD with only this change applied. */
-  readonly tco: number;
-  /** The reduction in TCO, in whole USD. */
-  readonly savingUsd: number;
-}
+import {type Offer, priceOffer} from "./offer.js";
 
 /** Savings that together bring a scenario within its budget in every month. */
 export interface SavingsWithinBudget {
@@ -41,8 +27,8 @@ export interface SavingsWithinBudget {
 }
 
 export interface WaysToSave {
-  /** The savings, from the largest to the smallest. */
-  readonly savings: readonly Saving[];
+  /** The changes that lower the TCO and miss no further requirement, from the largest to the smallest. */
+  readonly savings: readonly Offer[];
   /** It is `null` if the scenario is already within its budget, or if no combination that was tried is. */
   readonly withinBudget: SavingsWithinBudget | null;
 }
@@ -65,18 +51,13 @@ const drasticIds: readonly string[] = ["no-metrics", "no-platform", "single-node
 /**
  * Lists the ways to save, ranked by TCO.
  *
- * @param designs the search's recommended and lowest-cost designs, which are ranked with the other savings if they cost less
+ * @param designs the search's designs. The cheapest with and without a trade-off are ranked with the other savings.
  */
-export function* findWaysToSave(
-  input: ScenarioInput,
-  catalog: Catalog,
-  today: string,
-  ...designs: readonly RankedDesign[]
-): Steps<WaysToSave> {
-  const fleet = sampleFleet(input, catalog, today);
+export function* findWaysToSave(fleet: Fleet, designs: readonly RankedDesign[] = []): Steps<WaysToSave> {
+  const {input, catalog, today} = fleet;
   const assess = (changes: ScenarioInput) => assessDesign(applyChanges(input, changes), catalog, today);
   const current = assess({});
-  const planned = planSample({}, fleet.samples[0], fleet);
+  const planned = fleet.planToday({});
   const options = [
     ...listPurchaseOptions(planned, current.months, catalog),
     ...listMetricsOptions(planned, catalog),
@@ -84,33 +65,37 @@ export function* findWaysToSave(
   ];
 
   const tiePercent = getModelParameterRow(catalog, "costs-alike").value;
-  const toSaving = ({id, changes, params, tradeOffId = id}: SavingOption): Saving[] => {
-    const changed = assess(changes);
+  const toSaving = ({id, changes, params, tradeOffId = id}: SavingOption): Offer[] => {
+    const offer = priceOffer(input, changes, catalog, today);
+    const changed = offer.design;
     if (changed.tco >= current.tco * (1 - tiePercent / 100) || !isNoWorse(changed, current)) return [];
 
     const upfront = changed.upfront > current.upfront && formatUsd(changed.upfront - current.upfront);
     const label = formatMessage(catalog, `saving/${id}`, params);
-    const tradeOff = upperFirst(formatMessage(catalog, `saving-trade-off/${tradeOffId}`, {...params, upfront}));
-    const savingUsd = Math.round(current.tco) - Math.round(changed.tco);
-    return [{id, label, tradeOff, changes, tco: changed.tco, savingUsd}];
+    const note = upperFirst(formatMessage(catalog, `saving-trade-off/${tradeOffId}`, {...params, upfront}));
+    return [{...offer, id, label, note}];
   };
 
   const priceIfPromising = (option: SavingOption) => (mayCostLess(option.changes, fleet) ? toSaving(option) : []);
   const priced = yield* runPart(mapInSteps(options, priceIfPromising), 0, 0.8);
-  const design = designs.flatMap((other) => (other.isCurrent ? [] : toSaving(describeDesignOption(other, current))));
-  const savings = sort([...design, ...priced.flat()], ({tco}) => tco);
+  const usable = sort(designs.filter(isUsable), ({tco}) => Math.round(tco));
+  const cheapest = new Set([usable.find(({tradeOff}) => !tradeOff), usable[0]]);
+  const design = [...cheapest].flatMap((other) =>
+    !other || other.isCurrent ? [] : toSaving(describeDesignOption(other, current))
+  );
+  const savings = sort([...design, ...priced.flat()], (saving) => saving.design.tco);
 
   const withinBudget = exceedsBudget(current) ? yield* runPart(fitBudget(savings, assess, current), 0.8, 1) : null;
   return {savings, withinBudget};
 }
 
 /** Returns whether two savings cannot be combined, because they give one setting different values. */
-export function areSavingsExclusive(a: Saving, b: Saving): boolean {
+export function areSavingsExclusive(a: Offer, b: Offer): boolean {
   return (Object.keys(a.changes) as FieldKey[]).some((key) => key in b.changes && a.changes[key] !== b.changes[key]);
 }
 
 /** Returns the settings that apply all of the savings. */
-export function combineSavings(savings: readonly Saving[]): ScenarioInput {
+export function combineSavings(savings: readonly Offer[]): ScenarioInput {
   return Object.assign({}, ...savings.map(({changes}) => changes));
 }
 
@@ -127,23 +112,23 @@ function isNoWorse(changed: DesignAssessment, current: DesignAssessment): boolea
 }
 
 /** Returns whether a change lowers the cost of today's fleet or of the largest one, and so deserves a forecast. */
-function mayCostLess(changes: ScenarioInput, fleet: SampledFleet): boolean {
-  return [fleet.samples[0], fleet.peak].some((sample) => {
-    const getUsd = (applied: ScenarioInput) => planSample(applied, sample, fleet).cost?.month.plan ?? 0;
+function mayCostLess(changes: ScenarioInput, fleet: Fleet): boolean {
+  return [fleet.planToday, fleet.planPeak].some((planWith) => {
+    const getUsd = (applied: ScenarioInput) => planWith(applied).cost?.month.plan ?? 0;
     return getUsd(changes) < getUsd({});
   });
 }
 
 /** Adds savings from the largest to the smallest until the budget is met. A drastic one is tried only if that fails. */
 function* fitBudget(
-  savings: readonly Saving[],
+  savings: readonly Offer[],
   assess: (changes: ScenarioInput) => DesignAssessment,
   current: DesignAssessment
 ): Steps<SavingsWithinBudget | null> {
   const mild = savings.filter(({id}) => !drasticIds.includes(id));
 
   for (const candidates of mild.length < savings.length ? [mild, savings] : [mild]) {
-    const chosen: Saving[] = [];
+    const chosen: Offer[] = [];
     let best = current;
     for (const [index, saving] of candidates.entries()) {
       if (chosen.some((other) => areSavingsExclusive(saving, other))) continue;

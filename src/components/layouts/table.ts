@@ -1,0 +1,148 @@
+// Renders the layout table, which the Layouts page, the Overview and the decision memo share.
+
+import {max} from "d3-array";
+import {type Layout, listLayouts} from "../../lib/analyses/designs/candidates/named.js";
+import {createFleet} from "../../lib/analyses/designs/candidates/settings.js";
+import type {LayoutComparison, PricedLayout} from "../../lib/analyses/designs/comparison.js";
+import type {FailureSummary} from "../../lib/analyses/failure/largest.js";
+import {memoize} from "../../lib/common/engine/memoize.js";
+import {convertDollarAmountsInText, formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {formatTcoLabel} from "../../lib/model/cost/cost.js";
+import {formatTcoChange, hasPrice, listLabels, listUsedParts} from "../../lib/outputs/layouts.js";
+import {createApplyButton} from "../designs/apply-button.js";
+import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
+import {renderInlineStackedBar} from "../meter.js";
+import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
+import {getTodayIsoDate} from "../state/today.js";
+import {makeFocusableWhenScrollable} from "../table.js";
+
+export type ComparisonResult = BackgroundCalculationResult<LayoutComparison> | undefined;
+
+/** The maximum number of regions, and of management clusters per region, to draw in a layout's icon. */
+const ICON_LIMITS = {regions: 4, clusters: 6};
+
+/** Returns the candidates of the plan on screen. The table and its details share their plans. */
+export const getLiveFleet = memoize(({input, catalog, plan}: PlanRenderContext) =>
+  createFleet(input, catalog, getTodayIsoDate(), plan)
+);
+
+/** Prefers the ranked layouts, unless only the named ones have arrived for the latest scenario. */
+export const pickComparison = (named: ComparisonResult, ranked: ComparisonResult): ComparisonResult =>
+  ranked && (!named || named.input === ranked.input) ? ranked : named;
+
+/**
+ * Renders one row per layout. The rows and today's costs are always those of `live`. The other columns come from a
+ * worker, and are dimmed or blank until it has caught up.
+ */
+export function renderLayoutTable(live: PlanRenderContext, result: ComparisonResult): HTMLElement {
+  const {input, currency} = live;
+  const isCurrent = result?.input === input;
+  const priced = result?.value.rows ?? [];
+  const layouts = isCurrent ? priced : listLayouts(getLiveFleet(live));
+
+  const formatUsd = (usd: number) => formatUsdInCurrency(usd, currency);
+  const tco = formatTcoLabel(result?.value.months ?? getLiveFleet(live).months.length - 1);
+  const usable = priced.filter(hasPrice);
+  const highest = max(usable, ({offer}) => offer.design.tco) || 1;
+  const currentTco = priced.find((row) => row.isCurrent)?.offer.design.tco ?? 0;
+  const parts = listUsedParts(usable);
+
+  const renderBar = ({offer: {design}}: PricedLayout) => {
+    const amounts = parts.map(({id, name}) => ({name, usd: design.tcoParts[id] ?? 0, color: `var(--tier-${id})`}));
+    const title = amounts.flatMap(({name, usd}) => (usd ? `${name}: ${formatUsd(usd)}` : [])).join("\n");
+    return el(
+      "div",
+      {role: "img", title},
+      renderInlineStackedBar(amounts.map(({usd, color}) => ({share: usd / highest, color})))
+    );
+  };
+  const renderTco = ({offer: {design}}: PricedLayout) => [
+    el("b", "", formatUsd(design.tco)),
+    el("small", {title: "Compared with this plan"}, formatTcoChange(design.tco, currentTco, currency)),
+    design.upfront > 0 && el("small", "", `${formatUsd(design.upfront)} upfront`)
+  ];
+
+  const headings = [`${tco} by tier`, "Monthly today", tco, "If a management cluster fails", "If a region fails"];
+  const renderRow = (layout: Layout) => {
+    const row = priced.find(({id}) => id === layout.id);
+    const later = (render: (row: PricedLayout) => ElementChild, blank = "") =>
+      dimElementWhenStale(el("div", "", row ? render(row) : blank), isCurrent);
+    const cells = [
+      later((row) => [
+        hasPrice(row) && renderBar(row),
+        row.verdict && el("small", "warning", convertDollarAmountsInText(row.verdict, currency))
+      ]),
+      formatUsd(layout.monthly),
+      later((row) => (hasPrice(row) ? renderTco(row) : "–"), "…"),
+      later(({clusterFailure}) => renderFailure(clusterFailure)),
+      later(({regionFailure}) => renderFailure(regionFailure))
+    ];
+    const name = el(
+      "div",
+      "",
+      el("b", "", layout.name),
+      " ",
+      row && dimElementWhenStale(el("span", "met", listLabels(row).join(", ")), isCurrent),
+      el("small", "", layout.description),
+      later(({offer}) => el("small", "", offer.design.details))
+    );
+
+    return el(
+      "tr",
+      {class: layout.isCurrent && "chosen", "data-layout": layout.id},
+      el("th", {scope: "row"}, el("div", "", renderIcon(layout), name)),
+      cells.map((cell, index) => el("td", {"data-label": headings[index]}, cell)),
+      el(
+        "td",
+        "",
+        (!row || !isCurrent || hasPrice(row)) &&
+          renderSelection(layout, isCurrent && Boolean(row?.isRecommended), input)
+      )
+    );
+  };
+
+  const head = ["Layout", ...headings, el("span", "visually-hidden", "Selection")].map((text) =>
+    el("th", {scope: "col"}, text)
+  );
+  const table = el("table", "", el("thead", "", el("tr", "", head)), el("tbody", "", layouts.map(renderRow)));
+  const legend = parts.map(({id, name}) => el("span", "", el("i", {style: `background: var(--tier-${id})`}), name));
+  return el(
+    "div",
+    "",
+    makeFocusableWhenScrollable(
+      el("div", {class: "table layouts", role: "region", "aria-label": "Layout comparison"}, table)
+    ),
+    el("p", "legend", legend),
+    dimElementWhenStale(
+      el("p", "footnote", result?.value.scope, !result?.value.advice && " Searching for the best design…"),
+      isCurrent && Boolean(result.value.advice)
+    )
+  );
+}
+
+const renderFailure = ({impact, recovery, isCovered}: FailureSummary): ElementChild => [
+  impact,
+  el("small", isCovered ? "met" : "", recovery)
+];
+
+function renderIcon({regions}: Layout): HTMLElement {
+  const region = (count: number) =>
+    el(
+      "span",
+      "",
+      Array.from({length: Math.min(count, ICON_LIMITS.clusters)}, () => el("i", ""))
+    );
+  return el("span", {class: "picture", "aria-hidden": "true"}, regions.slice(0, ICON_LIMITS.regions).map(region));
+}
+
+function renderSelection(
+  {isCurrent, name, description, changes}: Layout,
+  isRecommended: boolean,
+  input: ScenarioInput
+): HTMLElement {
+  if (isCurrent) return el("span", "tag", "This plan");
+
+  const button = createApplyButton("Use", name, changes, input, isRecommended ? "primary" : "");
+  return Object.assign(button, {ariaLabel: `Use ${name}: ${description}`});
+}

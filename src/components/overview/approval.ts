@@ -1,0 +1,14 @@
+// Renders the Overview's control for approving the plan on screen.
+
+import {formatLongDate} from "../../lib/common/text/dates.js";
+import {el} from "../dom.js";
+import {getSiteRootUrl} from "../explain.js";
+import {createApproveButton} from "../orders/approve-button.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
+
+export function renderApproval({input, plan}: PlanRenderContext): HTMLElement {
+  const {approved} = plan.scenario;
+  return approved
+    ? el("a", {href: `${getSiteRootUrl()}pages/orders.html#approved`}, `Approved on ${formatLongDate(approved.date)}`)
+    : createApproveButton(input);
+}

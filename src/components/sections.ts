@@ -1,0 +1,108 @@
+// Postpones a section's work until it is visible: a `<details>` element until it is open, and any other until it is near
+// the viewport or about to be printed.
+
+import {memoize} from "../lib/common/engine/memoize.js";
+import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
+import type {UpdatablePageSection} from "./dom.js";
+import {dropIfOutdated, isCurrentScenario, isScenarioSettled, waitUntilScenarioSettles} from "./page-scenario.js";
+import {type Results, recomputeOnScenarioChange, waitForFirstPlanRender} from "./state/live-plan.js";
+
+/** A section counts as visible when it is this close to the viewport. */
+const LOOKAHEAD = "100px";
+
+/** An element, or its ID. */
+type Section = HTMLElement | string;
+
+const inView = new Set<Element>();
+const waiting = new Set<(isPrinting: boolean) => void>();
+
+const observer = new IntersectionObserver(
+  (entries) => {
+    for (const {target, isIntersecting} of entries) inView[isIntersecting ? "add" : "delete"](target);
+    checkWaiting();
+  },
+  {rootMargin: LOOKAHEAD}
+);
+addEventListener("toggle", () => checkWaiting(), {capture: true});
+
+function checkWaiting(isPrinting = false): void {
+  for (const check of waiting) check(isPrinting);
+}
+
+/** Starts the work of every section that a printout shows. */
+export const calculateAllSections = (): void => checkWaiting(true);
+
+const toElement = (section: Section) =>
+  typeof section === "string" ? (document.getElementById(section) as HTMLElement) : section;
+
+/** Until the first plan has rendered, the page is so short that every section is in view. */
+const observe = memoize((element: Element) => waitForFirstPlanRender().then(() => observer.observe(element)));
+
+/** Resolves once one of the sections is visible, or `deadline` resolves. */
+export function whenVisible(sections: readonly Section[], deadline?: Promise<unknown>): Promise<void> {
+  const elements = sections.map(toElement);
+  for (const element of elements) observe(element);
+
+  return new Promise((resolve) => {
+    const finish = () => {
+      waiting.delete(check);
+      resolve();
+    };
+    const check = (isPrinting: boolean) => {
+      if (
+        elements.some((element) =>
+          element instanceof HTMLDetailsElement ? element.open : isPrinting || inView.has(element)
+        )
+      )
+        finish();
+    };
+    waiting.add(check);
+    deadline?.then(finish);
+    check(false);
+  });
+}
+
+/** The calculations that each section still waits for. Such a section has the `data-pending` attribute. */
+const getPending = memoize((_section: Element) => new Set<unknown>());
+
+/**
+ * Yields the plan and the result of `compute` after each scenario change, once one of the sections is visible. Omit
+ * `compute` if they need only the plan.
+ */
+export function watchSections<Value = undefined>(
+  ids: readonly string[],
+  compute?: (input: ScenarioInput) => Promise<Value>
+): Results<Value> {
+  const printed = ids.map(toElement).filter((element) => !(element instanceof HTMLDetailsElement));
+  const setPending = (isPending: boolean) => {
+    for (const section of printed) {
+      getPending(section)[isPending ? "add" : "delete"](setPending);
+      section.toggleAttribute("data-pending", getPending(section).size > 0);
+    }
+  };
+
+  return recomputeOnScenarioChange(async (input) => {
+    setPending(true);
+    await whenVisible(ids);
+    await dropIfOutdated(input);
+
+    const value = await compute?.(input);
+    if (isCurrentScenario(input)) setPending(false);
+    return value as Value;
+  });
+}
+
+/**
+ * Updates a section that follows the sliders. During a drag, it waits until the section is visible. The calling cell
+ * must await it, so that Observable skips the intermediate states.
+ */
+export async function showSection<State>({element, show}: UpdatablePageSection<State>, state: State): Promise<void> {
+  observe(element);
+  if (!inView.has(element) && !isScenarioSettled()) {
+    element.ariaBusy = "true";
+    await whenVisible([element], waitUntilScenarioSettles(undefined));
+  }
+
+  element.ariaBusy = null;
+  show(state);
+}

@@ -1,0 +1,56 @@
+// Sends the queries of analyses/queries/table.ts to the Web Workers.
+
+import type {PlannerQueryInputs} from "../../lib/analyses/queries/context.js";
+import {
+  type Query,
+  type QueryArgs,
+  type QueryName,
+  type QueryResult,
+  queries
+} from "../../lib/analyses/queries/table.js";
+import {type ScenarioInput, scenarioFields} from "../../lib/inputs/scenario/fields.js";
+import {resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
+import {readSavedPriceBook} from "../state/storage.js";
+import {getTodayIsoDate} from "../state/today.js";
+import {workers} from "../workers.js";
+
+export interface AskOptions<Name extends QueryName> {
+  readonly args?: QueryArgs<Name>;
+  /** Distinguishes requests for one query that must not replace each other, such as those for a plan and its baseline. */
+  readonly channel?: string;
+  /** The worker to use instead of the query's own. */
+  readonly worker?: Query["worker"];
+}
+
+/** Resolves to a query's result. A newer request for the query replaces a queued one, whose promise never settles. */
+export function ask<Name extends QueryName>(
+  name: Name,
+  input: ScenarioInput,
+  options: AskOptions<Name> = {}
+): Promise<QueryResult<Name>> {
+  const {args = [], channel = "", worker = queries[name].worker} = options;
+  const message = {name, args, ...buildQueryContext(input, worker === "simulation" ? readUncertaintyParameters() : "")};
+  return workers[worker].request(name + channel, message, Object.keys(queries).indexOf(name)) as Promise<
+    QueryResult<Name>
+  >;
+}
+
+/** Stops the searches for an outdated scenario, so that they do not compete with a slider for the CPU. */
+export function cancelSearches(): void {
+  for (const [name, {worker}] of Object.entries(queries)) if (worker === "search") workers.search.cancel(name);
+}
+
+/** Returns the parameters of the page's URL that configure simulations. */
+function readUncertaintyParameters(): string {
+  const parameters = location.search.slice(1).split("&");
+  return parameters.filter((parameter) => parameter.startsWith("u.")).join("&");
+}
+
+function buildQueryContext(input: ScenarioInput, uncertainty: string): PlannerQueryInputs {
+  const text = input.ownBook ? readSavedPriceBook(input.ownBook) : "";
+  const customBook = text && input.ownBook ? {custom: {name: input.ownBook, text}} : {};
+  // A link always names the sizing method and orders the settings, and its scenario must still find its cached results.
+  const settings = Object.entries({...input, basis: input.basis ?? scenarioFields.basis.default});
+  const sorted = Object.fromEntries(settings.sort(([a], [b]) => (a < b ? -1 : 1)));
+  return {input: sorted, today: getTodayIsoDate(), uncertainty, book: {id: resolvePriceBookId(input), ...customBook}};
+}

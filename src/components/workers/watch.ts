@@ -1,0 +1,38 @@
+// Keeps a query's result up to date for a page's cells.
+
+import {type Query, type QueryName, type QueryResult, queries} from "../../lib/analyses/queries/table.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {dropIfOutdated, getScenarioStore} from "../page-scenario.js";
+import {watchSections} from "../sections.js";
+import {type Results, recomputeOnScenarioChange, waitForFirstPlanRender} from "../state/live-plan.js";
+import {workers} from "../workers.js";
+import {type AskOptions, ask, cancelSearches} from "./ask.js";
+
+interface WatchOptions<Name extends QueryName> extends Pick<AskOptions<Name>, "args"> {
+  /** The IDs of the sections that show the result. The query waits until one of them is visible. */
+  readonly sections?: readonly string[];
+}
+
+/** Yields a query's result for the scenario on screen, after each change. */
+export function watchQuery<Name extends QueryName>(
+  name: Name,
+  {sections, ...options}: WatchOptions<Name> = {}
+): Results<QueryResult<Name>> {
+  const {isLast, worker}: Query = queries[name];
+  if (worker === "search") getScenarioStore().then((store) => store.on("change", cancelSearches));
+
+  const request = async (input: ScenarioInput): Promise<QueryResult<Name>> => {
+    if (isLast) {
+      await waitForFirstPlanRender();
+      await Promise.all(Object.values(workers).map((queue) => queue.whenIdle()));
+      await dropIfOutdated(input);
+    }
+    return await ask(name, input, options);
+  };
+  return sections ? watchSections(sections, request) : recomputeOnScenarioChange(request);
+}
+
+/** Yields a query's result for the baseline. */
+export function watchBaselineQuery<Name extends QueryName>(name: Name): Results<QueryResult<Name>> {
+  return recomputeOnScenarioChange((input) => ask(name, input, {channel: "baseline"}), "baseline");
+}

@@ -1,0 +1,133 @@
+// Lists the rows of the layout table. It plans only today's fleet, so the rows can follow a slider.
+
+import {upperFirst} from "../../../common/text/format.js";
+import {formatMessage} from "../../../inputs/catalog/messages.js";
+import type {ScenarioInput} from "../../../inputs/scenario/fields.js";
+import {offersGuideSizing} from "../../../inputs/scenario/platform.js";
+import {isHybridFleet} from "../../../inputs/scenario/region-providers.js";
+import {findConflictBetweenScenarioFields} from "../../../inputs/scenario/scenario.js";
+import {requiresFailover} from "../../../model/placement/failover-policy.js";
+import {getLayoutNameAndDescription} from "./describe.js";
+import {explainWhyLayoutIsRuledOut} from "./layouts.js";
+import {
+  applyChanges,
+  automaticManagement,
+  automaticPlacement,
+  type Fleet,
+  getKeptReserve,
+  identifyDesign,
+  omitUnchanged
+} from "./settings.js";
+
+/** A row of the layout table, with what today's plan says about it. */
+export interface Layout {
+  /** A fleet always has "central", "spread" and "failover". In one region, the first two are one management cluster and several. */
+  readonly id: string;
+  readonly name: string;
+  /** The management clusters in words, such as "1 management cluster per region". */
+  readonly description: string;
+  /** The settings that select the layout. It is empty for the plan on screen. */
+  readonly changes: ScenarioInput;
+  readonly isCurrent: boolean;
+  /** The number of management clusters in each region. */
+  readonly regions: readonly number[];
+  /** Today's recurring payment in USD per month. */
+  readonly monthly: number;
+}
+
+/** Lists the three main layouts, the plan on screen, and each other named layout that works and differs from them. */
+export function listLayouts(fleet: Fleet): Layout[] {
+  const {scenario, planToday, planPeak} = fleet;
+  const isSame = (a: ScenarioInput, b: ScenarioInput) =>
+    [planToday, planPeak].every((planWith) => identifyDesign(planWith(a)) === identifyDesign(planWith(b)));
+  const works = (changes: ScenarioInput) =>
+    [planPeak, planToday].every((planWith) => !explainWhyLayoutIsRuledOut(planWith(changes)));
+
+  const {main, others} = defineLayouts(fleet);
+  const rows = Object.entries(main).filter(([, changes]) => isValid(changes, fleet));
+  const current = rows.findLast(([, changes]) => isSame(changes, {}));
+  if (current) current[1] = {};
+  else rows.push(["current", {}]);
+
+  for (const [id, changes] of Object.entries(others))
+    if (isValid(changes, fleet) && !rows.some(([, listed]) => isSame(listed, changes)) && works(changes))
+      rows.push([id, changes]);
+
+  const layouts = rows.map(([id, changes]) => toLayout(id, omitUnchanged(changes, scenario), fleet));
+  // Sharding changes nothing until the controllers need a second shard.
+  const isRedundant = (layout: Layout) =>
+    layout.id === "sharded" && layouts.some((other) => other !== layout && other.monthly === layout.monthly);
+  return layouts.filter((layout) => !isRedundant(layout));
+}
+
+const isValid = (changes: ScenarioInput, {input}: Fleet): boolean =>
+  !findConflictBetweenScenarioFields(applyChanges(input, changes));
+
+type ChangesById = Readonly<Record<string, ScenarioInput>>;
+
+/** Every layout sets the same fields, so using one does not change what the others cost. */
+function defineLayouts({scenario, planToday}: Fleet): {main: ChangesById; others: ChangesById} {
+  const automatic: ScenarioInput = {...automaticManagement, ...(requiresFailover(scenario) && {survive: "none"})};
+  const single = {...automatic, layout: "single"} as const;
+  const sharded = {...automatic, layout: "sharded"} as const;
+
+  if (scenario.regions.length > 1)
+    return {
+      main: {
+        central: {...automatic, layout: "multi", ...(isHybridFleet(scenario) && {hybridManagement: "hub"})},
+        spread: {...automatic, layout: "regional"},
+        failover: {...automatic, layout: "regional", survive: "region"}
+      },
+      others: {automatic, single, sharded, hierarchical: {...automatic, layout: "hierarchical"}}
+    };
+
+  const {clusters, environments} = planToday(automatic).management;
+  const fewest = environments?.length ?? 1;
+  return {
+    main: {
+      central: single,
+      spread: clusters > fewest ? automatic : {...automatic, minManagementClusters: fewest + 1},
+      failover: {...automatic, survive: "management-cluster"}
+    },
+    others: {automatic, sharded}
+  };
+}
+
+/** Describes any candidate as a row. */
+export function toLayout(id: string, changes: ScenarioInput, {planToday, catalog}: Fleet): Layout {
+  const planned = planToday(changes);
+  const {management, cost} = planned;
+  const used = management.regions.filter(({managementClusters}) => managementClusters);
+  const isCentral = used.length === 1 && management.layout !== "sharded";
+  const isOneRegion = management.regions.length === 1;
+  const {name, description} = getLayoutNameAndDescription(planned, catalog);
+
+  const text = (key: string, params = {}) => formatMessage(catalog, `layout-row/${key}`, params);
+  const isSingle = management.clusters === (management.environments?.length ?? 1);
+  const centralName = !isOneRegion ? formatMessage(catalog, "layout-name/multi") : !isSingle ? text("several") : name;
+  const isRegional = !isOneRegion && (id === "spread" || id === "failover");
+  return {
+    id,
+    name: text("name", {
+      name: isRegional ? formatMessage(catalog, "layout-name/regional") : isCentral ? centralName : name,
+      hasFailover: getKeptReserve(planned) !== "none"
+    }),
+    description: isCentral
+      ? text("central", {count: management.clusters, region: !isOneRegion && used[0]?.name})
+      : upperFirst(description),
+    changes,
+    isCurrent: !Object.keys(changes).length,
+    regions: management.regions.map(({managementClusters}) => managementClusters),
+    monthly: cost?.eachMonth.plan ?? 0
+  };
+}
+
+/** Returns the row for the other sizing method, if the NKP scaling guide applies to the fleet. */
+export function listOtherSizing(fleet: Fleet): Layout[] {
+  const {scenario, catalog} = fleet;
+  if (!offersGuideSizing(scenario)) return [];
+
+  const basis = scenario.basis === "guide" ? "demand" : "guide";
+  const layout = toLayout(basis, omitUnchanged({...automaticPlacement, basis}, scenario), fleet);
+  return [{...layout, name: formatMessage(catalog, `layout-row/${basis}`)}];
+}

@@ -1,0 +1,200 @@
+// Completes the layout table: each row's offer and failures, and the labels from the search.
+
+import {least, sum} from "d3-array";
+import {memoize} from "../../common/engine/memoize.js";
+import {lowerFirst} from "../../common/text/format.js";
+import type {MessageParams} from "../../common/text/message-template.js";
+import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import {cloudCommitmentTermLabels} from "../../inputs/catalog/price-books.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {formatFleetProviders, listFleetPriceBookIds} from "../../inputs/scenario/region-providers.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
+import type {MonthlyFleetSize} from "../../model/fleet/projection.js";
+import {type LargestFailures, summarizeLargestFailures} from "../failure/largest.js";
+import type {DesignAssessment} from "./assessment/assess.js";
+import {survivedFailureLabels} from "./assessment/survival.js";
+import {describeLayout} from "./candidates/describe.js";
+import {type Layout, listLayouts, listOtherSizing, toLayout} from "./candidates/named.js";
+import type {Fleet} from "./candidates/settings.js";
+import {type Offer, priceOffer} from "./offers/offer.js";
+import {summarizeSearch} from "./offers/recommendation.js";
+import {type DesignSearchResult, findBestCount, type Relaxation, searchDesignsInSteps} from "./search.js";
+import type {Steps} from "./steps.js";
+
+export interface PricedLayout extends Layout, LargestFailures {
+  readonly offer: Offer;
+  /** What the layout misses or gives up, or why it cannot be used. It can be "". */
+  readonly verdict: string;
+  /** Whether the layout works and meets the requirements of the plan on screen. */
+  readonly meetsRequirements: boolean;
+  readonly isRecommended: boolean;
+  /** Whether no other layout that meets the requirements has a clearly lower TCO. */
+  readonly isLowestCost: boolean;
+}
+
+export interface LayoutComparison {
+  readonly rows: readonly PricedLayout[];
+  /** The finding in one line, such as "Regional costs 5% more than centralized, and failover adds 46%". */
+  readonly headline: string;
+  /** The fleet, the providers and the payment terms that all rows share. */
+  readonly scope: string;
+  /** The number of months in the TCO. */
+  readonly months: number;
+  /** What the search says about the requirements. It is absent from the named layouts alone. */
+  readonly advice?: {readonly headline: string; readonly relaxations: readonly Relaxation[]};
+}
+
+/**
+ * The rows of a comparison. "named" needs no search and has no labels. "ranked" adds the recommended and the lowest-cost
+ * design, and "all" adds the other counts and the other sizing method.
+ */
+export type ComparisonDepth = "named" | "ranked" | "all";
+
+/** @throws Error if the catalog has no price book */
+export function* compareLayouts(fleet: Fleet, depth: ComparisonDepth): Steps<LayoutComparison> {
+  const named: PricedLayout[] = [];
+  for (const layout of listLayouts(fleet)) {
+    // The search covers the other counts of the plan on screen, but not those of a plan with another requirement.
+    const best = layout.id === "failover" && !layout.isCurrent && (yield* findBestCount(layout.changes, fleet));
+    named.push(priceLayout(best ? toLayout(layout.id, best.changes, fleet) : layout, fleet));
+    yield 0;
+  }
+
+  const rows = mergeEqualRows(named);
+  const comparison = {
+    rows,
+    headline: describeFinding(rows, fleet),
+    scope: describeScope(fleet),
+    months: fleet.months.length - 1
+  };
+  if (depth === "named") return comparison;
+
+  const search = yield* searchDesignsInSteps(fleet);
+  const recommended = search.designs.find(({isRecommended}) => isRecommended);
+  const lowest = findLowestCost(rows, search, fleet.catalog);
+  const findRow = (design: DesignAssessment | undefined) =>
+    design && rows.find(({offer}) => isSameResult(offer.design, design));
+
+  for (const [index, design] of search.designs.entries()) {
+    if (findRow(design) || (depth !== "all" && design !== recommended && design !== lowest)) continue;
+    rows.push(priceLayout(toLayout(`design-${index}`, design.changes, fleet), fleet));
+    yield 1;
+  }
+  if (depth === "all") rows.push(...listOtherSizing(fleet).map((layout) => priceLayout(layout, fleet)));
+
+  return {
+    ...comparison,
+    rows: rows.map((row) => ({
+      ...row,
+      isRecommended: row === findRow(recommended),
+      isLowestCost: row === findRow(lowest)
+    })),
+    advice: {headline: summarizeSearch(search, fleet), relaxations: search.relaxations}
+  };
+}
+
+const isSameResult = (a: DesignAssessment, b: DesignAssessment): boolean =>
+  (["tco", "managementClusters", "failoverReserve", "regionBlastRadius", "meetsRequirements"] as const).every(
+    (key) => a[key] === b[key]
+  );
+
+/** Lets the plan on screen take the place of a named layout that turns out to be the same design. */
+function mergeEqualRows(rows: readonly PricedLayout[]): PricedLayout[] {
+  const current = rows.find(({id}) => id === "current");
+  const twin = current && rows.find((row) => row !== current && isSameResult(row.offer.design, current.offer.design));
+  return rows.flatMap((row) => (!twin ? row : row === twin ? {...current, id: row.id} : row === current ? [] : row));
+}
+
+/** A named layout wins a tie, so that a negligible saving adds no row. */
+function findLowestCost(
+  rows: readonly PricedLayout[],
+  {designs}: DesignSearchResult,
+  catalog: Catalog
+): DesignAssessment | undefined {
+  const named = least(
+    rows.filter((row) => row.meetsRequirements),
+    ({offer}) => offer.design.tco
+  )?.offer.design;
+  const searched = least(
+    designs.filter((design) => design.meetsRequirements),
+    ({tco}) => tco
+  );
+  const tieFactor = 1 - getModelParameterRow(catalog, "costs-alike").value / 100;
+  return searched && (!named || searched.tco < tieFactor * named.tco) ? searched : named;
+}
+
+function priceLayout(layout: Layout, {input, scenario, catalog, today, planToday}: Fleet): PricedLayout {
+  const offer = {...priceOffer(input, layout.changes, catalog, today), id: layout.id, label: layout.name};
+  const {design} = offer;
+  const text = (id: string, params: MessageParams) => formatMessage(catalog, `layout-row/${id}`, params);
+
+  const {survive = scenario.survive} = layout.changes;
+  const keepsRequirement = ["none", survive, survive === "region" && "management-cluster"].includes(scenario.survive);
+  const problems = [
+    !keepsRequirement && text("drops", {failure: survivedFailureLabels[scenario.survive]}),
+    ...design.misses.map(({summary}) => summary),
+    design.drawback,
+    design.tradeOff,
+    design.movedClusters > 0 && text("moves", {moved: design.movedClusters})
+  ];
+
+  return {
+    ...layout,
+    ...getFailures(design, () => summarizeLargestFailures(planToday(layout.changes), catalog)),
+    offer,
+    verdict: design.fault ? text("fault", {fault: design.fault}) : problems.filter(Boolean).join(". "),
+    meetsRequirements: design.meetsRequirements && keepsRequirement,
+    isRecommended: false,
+    isLowestCost: false
+  };
+}
+
+/** Keeps a design's failures with its assessment, because a page asks for the same rows at several depths. */
+const getFailures = memoize(
+  (_design: DesignAssessment, summarize: () => LargestFailures) => summarize(),
+  (design) => [design]
+);
+
+/** Compares the TCO of the three main layouts, as far as they work. */
+function describeFinding(rows: readonly PricedLayout[], {scenario, catalog, planToday}: Fleet): string {
+  const [central, spread] = ["central", "spread"].map((id) =>
+    rows.find((row) => row.id === id && !row.offer.design.fault)
+  );
+  const failover = findFailover({rows});
+  const compare = (row: PricedLayout, other: PricedLayout) => {
+    const percent = Math.round(100 * (row.offer.design.tco / other.offer.design.tco - 1));
+    return {more: percent > 0 && `${percent}%`, less: percent < 0 && `${-percent}%`};
+  };
+
+  const id = scenario.regions.length > 1 ? "regions" : "counts";
+  const finding =
+    central &&
+    spread &&
+    formatMessage(catalog, `layout-headline/${id}`, {...compare(spread, central), isSplit: sum(central.regions) > 1});
+  if (spread && failover)
+    return formatMessage(catalog, "layout-headline/failover", {finding, ...compare(failover, spread)});
+  return finding ?? describeLayout(planToday({}), catalog);
+}
+
+/** Returns the row with failover, unless it does not work or does not survive its failure. */
+export function findFailover({rows}: Pick<LayoutComparison, "rows">): PricedLayout | undefined {
+  return rows.find(
+    ({id, offer: {design}}) =>
+      id === "failover" && !design.fault && design.misses.every(({requirement}) => requirement !== "survive")
+  );
+}
+
+function describeScope({scenario, months, catalog}: Fleet): string {
+  const {clusters, regions, commitment} = scenario;
+  const last = months.at(-1) as MonthlyFleetSize;
+  return formatMessage(catalog, "layout-scope", {
+    clusters,
+    regions: regions.length > 1 && regions.length,
+    providers: formatFleetProviders(scenario),
+    later: last.clusters !== clusters && last.clusters,
+    date: formatForecastDate(last.date),
+    terms:
+      listFleetPriceBookIds(scenario).some((id) => id !== "onprem") && lowerFirst(cloudCommitmentTermLabels[commitment])
+  });
+}

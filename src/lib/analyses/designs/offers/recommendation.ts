@@ -1,0 +1,56 @@
+// Offers the recommended design, and sums up a search in one line.
+
+import {formatUsd, lowerFirst} from "../../../common/text/format.js";
+import {formatMessage} from "../../../inputs/catalog/messages.js";
+import {formatTcoLabel} from "../../../model/cost/cost.js";
+import type {Fleet} from "../candidates/settings.js";
+import {type DesignSearchResult, getCurrentDesign, qualifies, savesEnough} from "../search.js";
+import {type Offer, priceOffer} from "./offer.js";
+
+/** Offers the recommended design if it saves over 5% and gives nothing up, and otherwise returns `null`. */
+export function offerCheaperDesign(search: DesignSearchResult, {input, catalog, today}: Fleet): Offer | null {
+  const recommended = search.designs.find(({isRecommended}) => isRecommended);
+  if (!recommended || recommended.tradeOff || !savesEnough(recommended, getCurrentDesign(search))) return null;
+
+  const offer = priceOffer(input, recommended.changes, catalog, today);
+  return {
+    ...offer,
+    label: formatMessage(catalog, "offer/cheaper-design", {
+      name: recommended.name,
+      details: lowerFirst(recommended.details)
+    }),
+    note: formatMessage(catalog, "offer-effect/cheaper-design", {
+      less: formatUsd(-offer.addedUsd),
+      tco: formatTcoLabel(search.months)
+    })
+  };
+}
+
+/**
+ * States the finding, such as "4 management clusters meet your requirements for $31,000 more".
+ *
+ * @param savings the number of savings that bring the plan within its budget, if any do
+ */
+export function summarizeSearch(search: DesignSearchResult, {input, catalog, today}: Fleet, savings = 0): string {
+  const {designs, hasRequirements} = search;
+  const current = getCurrentDesign(search);
+  const recommended = designs.find(({isRecommended}) => isRecommended);
+  const text = (id: string, params = {}) =>
+    formatMessage(catalog, `design/headline/${id}`, {hasRequirements, ...params});
+
+  if (!recommended) {
+    if (savings && current.misses.length === 1) return text("savings", {count: savings});
+    if (designs.every(({fault}) => fault)) return text("unusable");
+    return text(designs.some(({meetsRequirements}) => meetsRequirements) ? "drawbacks" : "none");
+  }
+  if (recommended === current) return text(current.isLowestCost ? "current" : "recommended");
+
+  const change = priceOffer(input, recommended.changes, catalog, today).addedUsd;
+  const params = {
+    count: recommended.managementClusters,
+    more: change > 0 && formatUsd(change),
+    less: change < 0 && formatUsd(-change)
+  };
+  if (change > 0 && qualifies(current)) return text("trade-off", {...params, tradeOff: lowerFirst(current.tradeOff)});
+  return text(change < 0 && current.meetsRequirements ? "save" : "fix", params);
+}

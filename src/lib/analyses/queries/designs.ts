@@ -1,0 +1,49 @@
+// Answers the queries about other designs. They share the candidates of the latest scenario.
+
+import {memoize} from "../../common/engine/memoize.js";
+import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import {assessDesign, type DesignAssessment} from "../designs/assessment/assess.js";
+import {countClustersWithinBudget} from "../designs/assessment/budget.js";
+import {findForecastMisses} from "../designs/assessment/requirements.js";
+import {createFleet} from "../designs/candidates/settings.js";
+import {type ComparisonDepth, compareLayouts, type LayoutComparison} from "../designs/comparison.js";
+import type {Offer} from "../designs/offers/offer.js";
+import {offerCheaperDesign} from "../designs/offers/recommendation.js";
+import {findWaysToSave, type WaysToSave} from "../designs/offers/savings.js";
+import {searchDesignsInSteps} from "../designs/search.js";
+import type {Context} from "./context.js";
+
+const getFleets = memoize((catalog: Catalog) =>
+  memoizeByValue((input: ScenarioInput, today: string) => createFleet(input, catalog, today), 1)
+);
+const getFleet = ({input, catalog, today}: Context) => getFleets(catalog)(input, today);
+
+export function compare(context: Context, depth: ComparisonDepth): Promise<LayoutComparison> {
+  return context.inSteps(compareLayouts(getFleet(context), depth));
+}
+
+export async function findCheaperDesign(context: Context): Promise<Offer | null> {
+  const fleet = getFleet(context);
+  return offerCheaperDesign(await context.inSteps(searchDesignsInSteps(fleet)), fleet);
+}
+
+export async function listSavings(context: Context): Promise<WaysToSave> {
+  const fleet = getFleet(context);
+  const {designs} = await context.inSteps(searchDesignsInSteps(fleet));
+  return context.inSteps(findWaysToSave(fleet, designs));
+}
+
+/** How the plan on screen measures up to the requirements. Its misses have their exact months. */
+export interface RequirementStatus {
+  readonly design: DesignAssessment;
+  readonly clustersWithinBudget: number | undefined;
+}
+
+export function checkRequirements({input, scenario, catalog, today, forecast}: Context): RequirementStatus {
+  return {
+    design: {...assessDesign(input, catalog, today), misses: findForecastMisses(forecast())},
+    clustersWithinBudget: countClustersWithinBudget(scenario, catalog)
+  };
+}

@@ -1,0 +1,173 @@
+// Declares every calculation that pages send to a Web Worker. Each one's code is loaded on first use.
+
+import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import type {SliderRange} from "../../inputs/scenario/slider-range.js";
+import type {FleetSizeSliderMode} from "../../model/plan/design-zones.js";
+import type {FleetSizeWithClusterProfiles} from "../sweep/fleet-summary.js";
+import type {Context, PlannerQueryInputs} from "./context.js";
+import type {WorkloadClusterQuery} from "./ranges.js";
+
+export interface Query {
+  /** Queries on one worker share its caches. Only those on the "simulation" worker get the uncertainty settings. */
+  readonly worker: "forecast" | "offers" | "search" | "simulation";
+  /** Whether a page waits for its other queries before it sends this one. */
+  readonly isLast?: true;
+  readonly run: (context: Context, ...args: never[]) => Promise<unknown>;
+}
+
+/** The queries, in the order in which a worker answers them. Arguments and results are plain data. */
+export const queries = {
+  forecast: {
+    worker: "forecast",
+    run: async ({forecast}: Context) => (await import("./overview.js")).buildOverviewPageGrowthForecast(forecast())
+  },
+  cost: {
+    worker: "forecast",
+    run: async ({forecast}: Context) => (await import("../growth/annual-cost.js")).forecastAnnualCosts(forecast())
+  },
+  orders: {
+    worker: "forecast",
+    run: async ({forecast}: Context) => (await import("./orders.js")).buildOrdersForecast(forecast())
+  },
+  limits: {
+    worker: "forecast",
+    run: async ({forecast}: Context) =>
+      (await import("../growth/limits-forecast.js")).buildLimitUtilizationForecast(forecast())
+  },
+  approval: {
+    worker: "forecast",
+    run: async ({forecast}: Context) => (await import("../growth/approve.js")).approvePlan(forecast())
+  },
+  path: {
+    worker: "forecast",
+    run: async ({forecast}: Context) => (await import("../growth/growth-path.js")).traceGrowth(forecast())
+  },
+  fleets: {
+    worker: "forecast",
+    run: async ({input, catalog}: Context, fleets: readonly FleetSizeWithClusterProfiles[], isPriced: boolean) =>
+      (await import("../sweep/fleet-summary.js")).planFleetSizesForScaleMap(input, fleets, catalog, isPriced)
+  },
+  pools: {
+    worker: "forecast",
+    run: async ({forecast}: Context) => (await import("./pool-outlook.js")).computePoolOutlook(forecast())
+  },
+  requirements: {
+    worker: "search",
+    run: async (context: Context) => (await import("./designs.js")).checkRequirements(context)
+  },
+  tiers: {
+    worker: "offers",
+    run: async ({input, catalog, today}: Context) =>
+      (await import("../designs/offers/components.js")).offerBomTiers(input, catalog, today)
+  },
+  layouts: {
+    worker: "search",
+    run: async (context: Context) => (await import("./designs.js")).compare(context, "named")
+  },
+  zones: {
+    worker: "offers",
+    run: async ({scenario, catalog}: Context, kind: FleetSizeSliderMode, range: SliderRange) =>
+      (await import("../../model/plan/design-zones.js")).findManagementClusterCountBreakpoints(
+        scenario,
+        kind,
+        range,
+        catalog
+      )
+  },
+  budgetClusters: {
+    worker: "forecast",
+    run: async ({scenario, catalog}: Context) =>
+      (await import("../designs/assessment/budget.js")).countClustersWithinBudget(scenario, catalog)
+  },
+  details: {
+    worker: "forecast",
+    run: async ({forecast}: Context) => (await import("./overview-details.js")).computeOverviewPageDetails(forecast())
+  },
+  offer: {
+    worker: "search",
+    run: async ({input, catalog, today}: Context, changes: ScenarioInput) =>
+      (await import("../designs/offers/offer.js")).priceOffer(input, changes, catalog, today)
+  },
+  rankedLayouts: {
+    worker: "search",
+    run: async (context: Context, showsAll?: boolean) =>
+      (await import("./designs.js")).compare(context, showsAll ? "all" : "ranked")
+  },
+  savings: {worker: "search", run: async (context: Context) => (await import("./designs.js")).listSavings(context)},
+  /** Amounts are in USD only, for the page to convert. */
+  questions: {
+    worker: "forecast",
+    run: async ({input, catalog, today}: Context) =>
+      (await import("../designs/offers/layout-advice.js")).answerLayoutQuestions(
+        {...input, currency: {}},
+        catalog,
+        today
+      )
+  },
+  canary: {
+    worker: "forecast",
+    run: async ({input, catalog, today}: Context) =>
+      (await import("../designs/offers/components.js")).offerCanary(input, catalog, today)
+  },
+  metricsStore: {
+    worker: "forecast",
+    run: async ({input, catalog, today}: Context) =>
+      (await import("../designs/offers/components.js")).offerOtherMetricsStore(input, catalog, today)
+  },
+  hosting: {
+    worker: "forecast",
+    run: async ({forecast}: Context) => (await import("./hosting-cost.js")).computeHostingCost(forecast())
+  },
+  nkpGuidance: {
+    worker: "forecast",
+    run: async ({forecast, catalog, today}: Context) =>
+      (await import("../designs/offers/nkp-guidance.js")).describeNkpClusterGuidance(forecast().current, catalog, today)
+  },
+  ineffectiveOverrides: {
+    worker: "offers",
+    run: async ({input, catalog, today}: Context) =>
+      (await import("../growth/override-effects.js")).findIneffectiveOverrides(input, catalog, today)
+  },
+  ranges: {
+    worker: "simulation",
+    run: async ({input, catalog, uncertainty}: Context, workload?: WorkloadClusterQuery) =>
+      (await import("./ranges.js")).computeLoadRanges(input, catalog, uncertainty, workload)
+  },
+  poolP90: {
+    worker: "simulation",
+    run: async ({input, catalog, today, uncertainty}: Context) =>
+      (await import("./ranges.js")).computePoolP90(input, catalog, today, uncertainty)
+  },
+  sensitivity: {
+    worker: "simulation",
+    run: async ({input, catalog, uncertainty}: Context) =>
+      (await import("./simulation.js")).simulateCostSensitivity(input, catalog, uncertainty)
+  },
+  growthRisk: {
+    worker: "simulation",
+    run: async ({input, catalog, today, uncertainty}: Context) =>
+      (await import("./simulation.js")).simulateGrowth(input, catalog, today, uncertainty)
+  },
+  budget: {
+    worker: "simulation",
+    isLast: true,
+    run: async ({forecast, uncertainty}: Context) =>
+      (await import("../risk/budget.js")).simulateP90BudgetFromUrlQuery(forecast(), uncertainty)
+  },
+  cheaperDesign: {
+    worker: "search",
+    isLast: true,
+    run: async (context: Context) => (await import("./designs.js")).findCheaperDesign(context)
+  }
+} as const satisfies Record<string, Query>;
+
+export type QueryName = keyof typeof queries;
+export type QueryArgs<Name extends QueryName> =
+  Parameters<(typeof queries)[Name]["run"]> extends [Context, ...infer Args] ? Args : never;
+export type QueryResult<Name extends QueryName> = Awaited<ReturnType<(typeof queries)[Name]["run"]>>;
+
+/** The message that a page sends to a Web Worker. */
+export interface QueryMessage<Name extends QueryName = QueryName> extends PlannerQueryInputs {
+  readonly name: Name;
+  readonly args?: QueryArgs<Name>;
+}
