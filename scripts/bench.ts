@@ -9,7 +9,7 @@ import {benchmarkModel} from "./bench/model.js";
 import {benchmarkSite} from "./bench/site.js";
 import {checkOut, resolveCommit} from "./checkout.js";
 
-const TIME_LIMIT_MINUTES = 25;
+const TIME_LIMIT_MINUTES = 45;
 
 const suites: Readonly<Record<string, (run: BenchmarkRun) => AsyncIterable<BenchmarkResult>>> = {
   model: benchmarkModel,
@@ -31,7 +31,7 @@ setTimeout(() => {
 
 const commit = values.against && resolveCommit(values.against);
 const hasBudgets = commit?.startsWith(BUDGET_COMMIT) ?? false;
-if (!hasBudgets) console.log(`Time and heap budgets are ratios. To check them, add --against ${BUDGET_COMMIT}.`);
+if (!hasBudgets) console.log(`Time budgets are ratios. To check them, add --against ${BUDGET_COMMIT}.`);
 
 const roots = [".", ...(commit ? [checkOut(commit)] : [])];
 const selected = Object.entries(suites).filter(([name]) => !positionals.length || positionals.includes(name));

@@ -1,7 +1,18 @@
+import {readFileSync} from "node:fs";
 import {expect, test} from "vitest";
+import {listLayouts} from "../src/lib/analyses/designs/candidates/named.js";
+import {listHostingChoices} from "../src/lib/analyses/designs/candidates/providers.js";
+import {createFleet} from "../src/lib/analyses/designs/candidates/settings.js";
 import {forecastGrowth} from "../src/lib/analyses/growth/forecast.js";
+import {createPlannerQueryService} from "../src/lib/analyses/queries/service.js";
+import {type QueryName, queries} from "../src/lib/analyses/queries/table.js";
+import {memoize} from "../src/lib/common/engine/memoize.js";
+import {priceBookIds} from "../src/lib/inputs/catalog/price-books.js";
+import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
 import {initialExampleScenario} from "../src/lib/inputs/scenario/scale-tiers.js";
+import {resolvePriceBookId} from "../src/lib/inputs/scenario/scenario.js";
 import {countDesigns} from "./support/count-designs.js";
+import {catalog, priceBook} from "./support/library.js";
 import {onprem} from "./support/priced.js";
 
 test("the XL forecast resolves at most 10 designs", async () => {
@@ -10,3 +21,52 @@ test("the XL forecast resolves at most 10 designs", async () => {
   expect(count).toBeGreaterThan(3);
   expect(count).toBeLessThanOrEqual(10);
 });
+
+const input = initialExampleScenario;
+const today = "2026-12-29";
+
+/** Lists the queries of a page, apart from those for its collapsed sections. */
+function listQueries(page: string): QueryName[] {
+  const source = readFileSync(page, "utf8");
+  const watched = [...source.matchAll(/watchQuery\("(\w+)"(?:, \{sections: \["([\w-]+)")?/g)];
+  return watched.flatMap(([, name, section]) =>
+    source.includes(`<details id="${section}"`) ? [] : (name as QueryName)
+  );
+}
+
+/** Does the work of a fully scrolled page. Each worker has its own caches, as on a machine with many cores. */
+async function openPage(page: string): Promise<void> {
+  const getWorker = memoize((_name: string) =>
+    createPlannerQueryService({catalog: async () => ({...catalog}), book: priceBook})
+  );
+  const ask = (name: QueryName, asked: ScenarioInput) =>
+    getWorker(queries[name].worker).answer({
+      name,
+      input: asked,
+      today,
+      uncertainty: "",
+      book: {id: resolvePriceBookId(asked)}
+    });
+
+  const names = listQueries(page);
+  expect(names.length).toBeGreaterThan(2);
+  for (const name of names) await ask(name, input);
+
+  if (names.includes("layouts")) listLayouts(createFleet(input, {...onprem}, today));
+  if (names.includes("cost"))
+    for (const {changes} of listHostingChoices(input, await Promise.all(priceBookIds.map(priceBook)), catalog))
+      await ask("hosting", {...input, ...changes});
+}
+
+// `npm run bench` counts the same pages in a browser.
+test.each([
+  ["src/pages/layouts.md", 400],
+  ["src/index.md", 400],
+  ["src/pages/cost.md", 200]
+])(
+  "XL on %s resolves at most %d designs",
+  async (page, budget) => {
+    expect(await countDesigns(() => openPage(page))).toBeLessThanOrEqual(budget);
+  },
+  120_000
+);

@@ -15,45 +15,43 @@ function createEchoWorker(): {worker: Worker; received: string[]} {
 }
 
 describe("WebWorkerRequestQueue", () => {
-  test("runs requests on urgent channels first, then the others in arrival order", async () => {
+  test("runs requests by rank, and those of equal rank in arrival order", async () => {
     const {worker, received} = createEchoWorker();
-    const queue = new WebWorkerRequestQueue(() => worker, ["forecast", "baseline"]);
+    const queue = new WebWorkerRequestQueue(() => worker);
 
     const channels = ["layouts", "baseline", "overview", "forecast"];
-    expect(await Promise.all(channels.map((channel) => queue.request(channel, {channel})))).toEqual(channels);
+    expect(
+      await Promise.all(channels.map((channel, index) => queue.request(channel, {channel}, [2, 1, 2, 0][index])))
+    ).toEqual(channels);
     expect(received).toEqual(["forecast", "baseline", "layouts", "overview"]);
   });
 
-  test("asks the worker to cancel a running request, ignores its later progress, and can run it again", async () => {
+  test("asks the worker to cancel a running request, and can run it again", async () => {
     const posted: object[] = [];
     const worker = {onmessage(_event: object) {}, postMessage: (message: object) => posted.push(message)};
     const queue = new WebWorkerRequestQueue(() => worker as unknown as Worker);
-    const fractions: number[] = [];
-    const search = () => queue.request("designs", {id: 1}, (fraction) => fractions.push(fraction));
+    const search = () => queue.request("designs", {id: 1});
     const receive = async (data: object) => worker.onmessage({data});
 
     void search();
     await Promise.resolve();
-    await receive({progress: 0.1});
     queue.cancel("designs");
-    await receive({progress: 0.2});
     const repeated = search();
     await receive({isCanceled: true});
     await receive({answer: "done"});
 
     expect(await repeated).toBe("done");
     expect(posted).toEqual([{id: 1}, {cancel: true}, {id: 1}]);
-    expect(fractions).toEqual([0.1]);
   });
 
   test("runs an urgent follow-up request before a request that was already waiting", async () => {
     const {worker, received} = createEchoWorker();
-    const queue = new WebWorkerRequestQueue(() => worker, ["map"]);
+    const queue = new WebWorkerRequestQueue(() => worker);
     const requestBatches = async () => {
       for (const channel of ["batch 1", "batch 2"]) await queue.request("map", {channel});
     };
 
-    await Promise.all([queue.request("zones", {channel: "zones"}), requestBatches()]);
+    await Promise.all([queue.request("zones", {channel: "zones"}, 1), requestBatches()]);
     expect(received).toEqual(["batch 1", "batch 2", "zones"]);
   });
 });

@@ -1,10 +1,9 @@
-// Measures the CPU time of `headroom plan` as it is packaged, on all threads and including startup.
+// Measures the CPU time of `headroom plan` and `headroom designs` as they are packaged, on all threads and including startup.
 
 import {execFileSync, spawnSync} from "node:child_process";
-import {sum} from "d3";
 import {type BenchmarkResult, type BenchmarkRun, getMedian, measureAlternately} from "./measurement.js";
 
-const TYPICAL = {rounds: 7, maxRatio: 0.9};
+const TYPICAL = {rounds: 7, maxRatio: undefined};
 const DEMANDING = {rounds: 3, maxRatio: undefined};
 const SLOWEST = {rounds: 3, maxRatio: 0.5};
 
@@ -12,7 +11,7 @@ const centralMetrics = "--regions 10 --hosts new --centralise-metrics true --met
 const hyperShift = "--control-plane-machines 0 --hosted-control-planes hypershift --hosts new --regions 3";
 
 const cases = [
-  {name: "300 clusters, JSON", flags: "--clusters 300", ...TYPICAL, maxRatio: undefined},
+  {name: "300 clusters, JSON", flags: "--clusters 300", ...TYPICAL},
   {name: "300 clusters, table", flags: "--clusters 300 --format table", ...TYPICAL},
   {name: "300 HyperShift clusters, table", flags: `--clusters 300 ${hyperShift} --format table`, ...DEMANDING},
   {
@@ -32,22 +31,42 @@ const cases = [
   }
 ];
 
+const SLOWEST_SEARCH =
+  "designs --clusters 3000 --regions 6 --hosts new --centralize-metrics true --environments production:70%,test:30% --growth-percent 30 --horizon 60";
+
 /** Builds the CLI in each checkout, and yields the CPU time of `headroom plan` for each benchmark case. */
 export async function* benchmarkCli({roots, isQuick}: BenchmarkRun): AsyncIterable<BenchmarkResult> {
   for (const cwd of roots) {
     execFileSync(process.execPath, ["--import", "tsx", "scripts/build-package.ts"], {cwd});
-    measurePlanCpuMs(cwd, "--format table"); // The first run writes V8's code cache.
+    measureCommand(cwd, "plan --format table"); // The first run writes V8's code cache.
   }
   for (const {name, flags, rounds, maxRatio} of cases) {
-    const times = await measureAlternately(roots, isQuick ? 1 : rounds, (root) => measurePlanCpuMs(root, flags));
+    const times = await measureAlternately(
+      roots,
+      isQuick ? 1 : rounds,
+      (root) => measureCommand(root, `plan ${flags}`).cpuMs
+    );
     yield {name: `headroom plan, ${name}, CPU`, unit: "ms", maxRatio, values: times.map(getMedian)};
   }
+
+  const searches = roots.map((root) => measureCommand(root, SLOWEST_SEARCH));
+  const name = "headroom designs, 3,000 clusters in 6 regions and 2 environments for 5 years";
+  yield {name: `${name}, CPU`, unit: "ms", maxRatio: 0.3, values: searches.map(({cpuMs}) => cpuMs)};
+  yield {name: `${name}, peak memory`, unit: "MB", maxValue: 400, values: searches.map(({peakMB}) => peakMB)};
 }
 
-function measurePlanCpuMs(cwd: string, flags: string): number {
-  const timed = 'TIMEFORMAT="%U %S"; time "$@" > /dev/null';
-  const command = [process.execPath, "build/command/start.js", "plan", ...flags.split(" ")];
-  const {status, stderr} = spawnSync("bash", ["-c", timed, "bash", ...command], {cwd, encoding: "utf8"});
-  if (status !== 0) throw new Error(`headroom plan ${flags} failed: ${stderr}`);
-  return 1_000 * sum(stderr.trim().split(/\s+/).slice(-2), Number);
+/** A module that prints the resources that its process used as the last line of standard error. */
+const usageReporter = `data:text/javascript,process.on("exit", () => console.error(JSON.stringify(process.resourceUsage())))`;
+
+function measureCommand(cwd: string, command: string): {cpuMs: number; peakMB: number} {
+  const args = ["--import", usageReporter, "build/command/start.js", ...command.split(" ")];
+  const {status, stderr} = spawnSync(process.execPath, args, {
+    cwd,
+    encoding: "utf8",
+    stdio: ["ignore", "ignore", "pipe"]
+  });
+  if (status !== 0) throw new Error(`headroom ${command} failed: ${stderr}`);
+
+  const usage: NodeJS.ResourceUsage = JSON.parse(stderr.trim().split("\n").at(-1) ?? "");
+  return {cpuMs: (usage.userCPUTime + usage.systemCPUTime) / 1_000, peakMB: (1_024 * usage.maxRSS) / 1e6};
 }

@@ -3,8 +3,8 @@
 import {median} from "d3";
 import {formatNumber} from "../../src/lib/common/text/format.js";
 
-/** The commit that time and heap budgets are ratios to. */
-export const BUDGET_COMMIT = "e51d69b3";
+/** The commit that time budgets are ratios to. */
+export const BUDGET_COMMIT = "b55f0a825";
 
 export interface BenchmarkRun {
   /** The directory of the current checkout, followed by that of the commit given with `--against`. */
@@ -18,7 +18,7 @@ export interface BenchmarkResult {
   readonly name: string;
   /** The result in each checkout, in the order of `roots`. */
   readonly values: readonly number[];
-  readonly unit: "ms" | "kB" | "MB" | "plans";
+  readonly unit: "ms" | "kB" | "MB" | "designs";
   /** The budget as a ratio to `BUDGET_COMMIT`. */
   readonly maxRatio?: number | undefined;
   /** The budget in `unit`. */

@@ -11,7 +11,7 @@ interface Model extends Pick<typeof tables, "books" | "catalog"> {
   readonly library: typeof library;
   readonly plan: typeof plan;
   readonly forecastGrowth: typeof forecastGrowth;
-  /** A commit without the search runs one forecast instead, which is what the search's budget refers to. */
+  /** A commit without the search runs one forecast instead. */
   readonly searchDesigns: typeof searchDesigns | undefined;
 }
 
@@ -44,7 +44,7 @@ const fleets: Readonly<Record<string, Fleet>> = {
   }
 };
 
-const XL_FLEET = "1,800 clusters on Nutanix";
+export const XL_FLEET = "1,800 clusters on Nutanix";
 
 /** Lists the fleets that a workload runs on. The search takes seconds, so it runs only on the XL fleet. */
 export const listFleetNames = (work: ModelRequest["work"]): string[] =>

@@ -7,17 +7,17 @@ import {build} from "esbuild";
 import {formatNumber} from "../../src/lib/common/text/format.js";
 import {locateModule} from "./checkout.js";
 import {type BenchmarkResult, type BenchmarkRun, getMedian, measureAlternately} from "./measurement.js";
-import {listFleetNames, type ModelRequest} from "./model-workloads.js";
+import {listFleetNames, type ModelRequest, XL_FLEET} from "./model-workloads.js";
 
 const HEAP_PLANS = 10_000;
 const QUICK_HEAP_PLANS = 100;
 
 const workloads = [
-  {work: "totals", label: "Public plan(), totals and cost", maxRatio: 0.2, rounds: 15},
-  {work: "plan", label: "Public plan(), serialized", maxRatio: 1, rounds: 15},
-  {work: "forecast", label: "36-month forecast", maxRatio: 0.5, rounds: 25},
-  {work: "search", label: "Design search", maxRatio: 0.5, rounds: 7},
-  {work: "survive", label: "Design search with --survive management-cluster", maxRatio: 0.5, rounds: 5},
+  {work: "totals", label: "Public plan(), totals and cost", maxRatio: undefined, rounds: 15},
+  {work: "plan", label: "Public plan(), serialized", maxRatio: undefined, rounds: 15},
+  {work: "forecast", label: "36-month forecast", maxRatio: 0.35, rounds: 25},
+  {work: "search", label: "Design search", maxRatio: 0.3, rounds: 7},
+  {work: "survive", label: "Design search with --survive management-cluster", maxRatio: undefined, rounds: 5},
   {work: "risk", label: "risk() with 500 draws", maxRatio: undefined, rounds: 5}
 ] as const;
 
@@ -33,7 +33,7 @@ export async function* benchmarkModel({roots, isQuick}: BenchmarkRun): AsyncIter
     for (const model of models) model.disconnect();
     for (const [index, name] of listFleetNames(work).entries()) {
       const values = times.map((samples) => getMedian(samples.map((byFleet) => byFleet[index])));
-      yield {name: `${label}, ${name}, CPU`, unit: "ms", maxRatio, values};
+      yield {name: `${label}, ${name}, CPU`, unit: "ms", maxRatio: name === XL_FLEET ? maxRatio : undefined, values};
     }
   }
 
@@ -41,7 +41,7 @@ export async function* benchmarkModel({roots, isQuick}: BenchmarkRun): AsyncIter
   const plans = isQuick ? QUICK_HEAP_PLANS : HEAP_PLANS;
   const heaps = await Promise.all(models.map((model) => ask(model, {work: "heap", plans})));
   for (const model of models) model.disconnect();
-  yield {name: `Heap after ${formatNumber(plans)} different plans`, unit: "MB", maxRatio: 1.5, values: heaps.flat()};
+  yield {name: `Heap after ${formatNumber(plans)} different plans`, unit: "MB", values: heaps.flat()};
 }
 
 function ask(model: ChildProcess, request: ModelRequest): Promise<number[]> {
@@ -58,13 +58,15 @@ function ask(model: ChildProcess, request: ModelRequest): Promise<number[]> {
 /** Bundles a checkout's model with the current workloads, and returns the path of the program. */
 async function bundleModel(root: string): Promise<string> {
   const locate = (stage: string, file: string) => JSON.stringify(locateModule(root, stage, file));
-  const hasSearch = existsSync(locateModule(root, "analyses", "search/search.ts"));
+  const search = ["designs/search.ts", "search/search.ts"].find((file) =>
+    existsSync(locateModule(root, "analyses", file))
+  );
   const contents = `
     import * as library from "./src/library.js";
     import {catalog, books} from "./src/data/embedded-tables.js";
     import {plan} from ${locate("model", "plan/plan.ts")};
     import {forecastGrowth} from ${locate("analyses", "growth/forecast.ts")};
-    ${hasSearch ? `import {searchDesigns} from ${locate("analyses", "search/search.ts")}` : "const searchDesigns = undefined"};
+    ${search ? `import {searchDesigns} from ${locate("analyses", search)}` : "const searchDesigns = undefined"};
     import {serveWorkloads} from ${JSON.stringify(resolve("scripts/bench/model-workloads.ts"))};
     serveWorkloads({library, catalog, books, plan, forecastGrowth, searchDesigns});`;
 

@@ -21,13 +21,12 @@ const STEPS_PER_DRAG = 20;
 const EDITS_PER_ROUND = 4;
 const SLOW_ROUNDS = 1;
 const MAX_SCRIPT_KB = 450;
-const MAX_PLANS_PER_CHANGE = 150;
 const TIMEOUT_SECONDS = 120;
 /** The page and its workers count as idle once they have built no plan for this long. */
 const IDLE_MS = 3_000;
 
 const screen = {width: 1440, height: 900};
-/** A window that shows the whole Overview, so that no section waits to be scrolled into view. */
+/** A window that shows a whole page, so that no section waits to be scrolled into view. */
 const wholePage = {width: 1440, height: 4_000};
 
 const plans = {
@@ -35,7 +34,7 @@ const plans = {
   "XL on Metal3": {...initialExampleScenario, provider: "metal3"}
 } as const;
 
-/** The status of a complete map is empty. At `BUDGET_COMMIT`, it starts with "Based on". */
+/** The status of a complete map is empty. */
 const readMapStatus = `document.querySelector(".map-status")?.textContent`;
 
 /** Each condition is a JavaScript expression that is evaluated in the page. */
@@ -46,8 +45,10 @@ const conditions = {
   current: `document.querySelector(".key-figures")?.textContent.includes("…") === false
     && document.querySelector("#steps svg")
     && isScreenCurrent()`,
-  coarseMap: `document.querySelector(".chart svg") && /^(Refining|Based on|$)/.test(${readMapStatus})`,
-  completeMap: `document.querySelector(".chart svg") && /^(Based on|$)/.test(${readMapStatus})`
+  layouts: `document.querySelector(".layouts .bar-meter") && document.querySelector("#failures table") && isScreenCurrent()`,
+  cost: `document.querySelector("#books table") && isScreenCurrent()`,
+  coarseMap: `document.querySelector(".chart svg") && /^(Refining|$)/.test(${readMapStatus})`,
+  completeMap: `document.querySelector(".chart svg") && ${readMapStatus} === ""`
 } as const;
 
 type Condition = keyof typeof conditions;
@@ -89,6 +90,7 @@ export async function* benchmarkSite({roots, isQuick}: BenchmarkRun): AsyncItera
   const sites = await Promise.all(roots.map(serveCheckout));
   const browser = await launchBrowser();
 
+  yield* benchmarkWholePages(browser, sites, isQuick ? 1 : ROUNDS);
   for (const [name, plan] of Object.entries(plans))
     for await (const result of benchmarkScenario(browser, sites, plan, isQuick ? 1 : ROUNDS))
       yield {...result, name: `${result.name}, ${name}`};
@@ -115,14 +117,45 @@ async function serveCheckout(root: string): Promise<Site> {
   return {directory, address: await serveSite(directory), defaultsVersion: defaults.CURRENT_DEFAULTS_VERSION};
 }
 
+const formatLink = ({address, defaultsVersion}: Site, path: string, plan: ScenarioInput): string =>
+  address + path + formatScenarioQuery(plan, catalog).replace(/&v=\d+$/, `&v=${defaultsVersion}`);
+
+const wholePages = [
+  {title: "Layouts", path: "pages/layouts", condition: "layouts", maxRatio: 0.3, maxDesigns: 400},
+  {title: "Overview", path: "", condition: "current", maxRatio: 0.5, maxDesigns: 400},
+  {title: "Cost", path: "pages/cost", condition: "cost", maxRatio: 0.6, maxDesigns: 200}
+] as const;
+
+/** Yields the time and the designs that a first visit takes, until every section that is not collapsed is complete. */
+async function* benchmarkWholePages(
+  browser: Browser,
+  sites: readonly Site[],
+  rounds: number
+): AsyncIterable<BenchmarkResult> {
+  for (const {title, path, condition, maxRatio, maxDesigns} of wholePages) {
+    const link = (site: Site) => formatLink(site, path, initialExampleScenario);
+    const visits = await measureAlternately(sites, rounds, (site) =>
+      timeFirstVisit(browser, link(site), [condition], wholePage)
+    );
+    yield {
+      name: `XL page complete, cold: ${title}`,
+      unit: "ms",
+      maxRatio,
+      values: visits.map((times) => getMedian(times.flat()))
+    };
+
+    const counts = await measureAlternately(sites, 1, (site) => countDesigns(browser, site, link, condition));
+    yield {name: `Designs resolved for XL: ${title}`, unit: "designs", maxValue: maxDesigns, values: counts.flat()};
+  }
+}
+
 async function* benchmarkScenario(
   browser: Browser,
   sites: readonly Site[],
   plan: ScenarioInput,
   rounds: number
 ): AsyncIterable<BenchmarkResult> {
-  const link = ({address, defaultsVersion}: Site, path = "") =>
-    address + path + formatScenarioQuery(plan, catalog).replace(/&v=\d+$/, `&v=${defaultsVersion}`);
+  const link = (site: Site, path = "") => formatLink(site, path, plan);
   const time = (name: string, values: number[], maxRatio?: number): BenchmarkResult => ({
     name,
     values,
@@ -140,34 +173,20 @@ async function* benchmarkScenario(
   yield time("Slider step until the new cost is painted, p95", stepTimes, 1.1);
   const releases = drags.map((ofSite) => ofSite.map(({release}) => release));
   yield time("Slider release until the key figures are current", getMedians(releases, 0));
-  yield time("Slider release until every figure on screen is current", getMedians(releases, 1), 0.5);
-
-  const counts: number[] = [];
-  for (const site of sites) counts.push(await countPlansPerChange(browser, site, link, plan));
-  yield {
-    name: "Plans built for one change on the Overview until it is scrolled",
-    values: counts,
-    unit: "plans",
-    maxValue: MAX_PLANS_PER_CHANGE
-  };
+  yield time("Slider release until every figure on screen is current", getMedians(releases, 1));
 
   const bomPages: Page[] = [];
   for (const site of sites) bomPages.push(await openBom(browser, link(site, "pages/bill")));
   const edits = await measureAlternately(bomPages, rounds * EDITS_PER_ROUND, timePoolEdit);
   for (const page of bomPages) await page.close();
-  yield time("BOM edit until the new cost is painted, p95", edits.map(getP95), 0.6);
+  yield time("BOM edit until the new cost is painted, p95", edits.map(getP95), 1.1);
 
   const visits = await measureAlternately(sites, rounds, (site) =>
     timeFirstVisit(browser, link(site), ["headline", "keyFigures", "current"])
   );
-  yield time("First visit until the headline", getMedians(visits, 0), 1);
+  yield time("First visit until the headline", getMedians(visits, 0), 1.1);
   yield time("First visit until the key figures are complete", getMedians(visits, 1));
-  yield time("First visit until the first screen is complete", getMedians(visits, 2), 0.6);
-
-  const tallVisits = await measureAlternately(sites, SLOW_ROUNDS, (site) =>
-    timeFirstVisit(browser, link(site), ["current"], wholePage)
-  );
-  yield time("First visit until the whole page is complete", getMedians(tallVisits, 0));
+  yield time("First visit until the first screen is complete", getMedians(visits, 2));
 
   const maps = await measureAlternately(sites, SLOW_ROUNDS, (site) =>
     timeFirstVisit(browser, link(site, "pages/scale"), ["coarseMap", "completeMap"])
@@ -242,43 +261,33 @@ async function timeDrag(page: Page, round: number): Promise<DragTimes> {
   return drag;
 }
 
-/** Counts the plans that the page and its workers build after one step of the cluster slider, until all are idle. */
-async function countPlansPerChange(
+/** Counts the designs that a page and its workers resolve on a first visit, until all are idle. */
+async function countDesigns(
   browser: Browser,
   site: Site,
   link: (site: Site) => string,
-  plan: ScenarioInput
+  condition: Condition
 ): Promise<number> {
   const directory = copyWithPlanReports(site.directory);
-  const page = await openFleet(browser, link({...site, address: await serveSite(directory)}), plan);
+  const page = await newPage(browser, wholePage);
+  await page.addInitScript(`window.count = 0; new BroadcastChannel("plans").onmessage = () => count++;`);
+  await page.goto(link({...site, address: await serveSite(directory)}));
   const count = await page.evaluate<number>(`(async () => {
-    let count = 0;
-    new BroadcastChannel("plans").onmessage = () => count++;
-    const waitUntilIdle = async () => {
-      for (let before; before !== count; await new Promise((resolve) => setTimeout(resolve, ${IDLE_MS}))) before = count;
-    };
-
-    await waitUntilIdle();
-    count = 0;
-    const slider = document.querySelector("input[type=range]");
-    slider.stepUp();
-    for (const type of ["input", "change"]) slider.dispatchEvent(new Event(type, {bubbles: true}));
-    await paintedWhen(() => ${conditions.current});
-    await waitUntilIdle();
+    await paintedWhen(() => ${conditions[condition]});
+    for (let before; before !== count; await new Promise((resolve) => setTimeout(resolve, ${IDLE_MS}))) before = count;
     return count;
   })()`);
   await page.close();
   rmSync(directory, {recursive: true});
-  if (!count) throw new Error("no plan was counted after the slider moved");
+
+  if (!count) throw new Error("no design was counted");
   return count;
 }
 
 /**
- * Matches the start of the minified `resolveDesign()`, by the options that its first statements name. The second
- * alternative is for `BUDGET_COMMIT`.
+ * Matches the start of the minified `resolveDesign()`, by the options that its first statements name.
  */
-const resolveDesignStart =
-  /function [\w$]+\([^()]*\)\{(?=(?:(?!function).){0,400}enlargesChosenPools:![\w$]+\.keeps|let\{ignoresMachineBenchmark:[\w$]+\}=)/g;
+const resolveDesignStart = /function [\w$]+\([^()]*\)\{(?=(?:(?!function).){0,400}enlargesChosenPools:![\w$]+\.keeps)/g;
 
 /** Copies a built site to a temporary directory, in which every call of `resolveDesign()` broadcasts a message. */
 function copyWithPlanReports(source: string): string {

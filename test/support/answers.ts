@@ -7,6 +7,9 @@ import {buildDecisionMemo, summarizeSelectedPlan} from "../../src/lib/analyses/c
 import {describeWorstRegionFailure} from "../../src/lib/analyses/designs/candidates/describe.js";
 import {planAllLayouts} from "../../src/lib/analyses/designs/candidates/layouts.js";
 import {listHostingChoices} from "../../src/lib/analyses/designs/candidates/providers.js";
+import {createFleet} from "../../src/lib/analyses/designs/candidates/settings.js";
+import {compareLayouts} from "../../src/lib/analyses/designs/comparison.js";
+import {runSteps} from "../../src/lib/analyses/designs/steps.js";
 import {analyzeZoneClusterAndRegionOutages} from "../../src/lib/analyses/failure/failure.js";
 import {describeFailureTolerance, formatFailureSummary} from "../../src/lib/analyses/failure/messages.js";
 import {
@@ -66,15 +69,16 @@ function renderFleet(input: ScenarioInput, priced: typeof catalog) {
   const layouts = planAllLayouts(input, priced);
   const present = layouts.find(({isCurrent}) => isCurrent)?.losses ?? [];
   const letters = "abcdef";
-  const offered = findDesignOptions(input, priced, "2026-11-22").options;
-  const options = offered.map(({label, changes}, index) => ({
+  const comparison = runSteps(compareLayouts(createFleet(input, priced, "2026-11-22"), "named"));
+  const offered = comparison.rows;
+  const options = offered.map(({name, changes}, index) => ({
     letter: letters[index] ?? "",
-    name: label,
+    name,
     plan: plan({...input, ...changes}, priced),
     catalog: priced
   }));
   const selected = offered.findIndex(({isCurrent}) => isCurrent);
-  const decided = buildDecisionMemo(options, priced, new Date("2026-11-22"), selected);
+  const decided = buildDecisionMemo(options, priced, new Date("2026-11-22"), selected, comparison);
   const [steps, checks] = buildScalingChecklists(planned, operations, priced);
   const today = sizeWorkloadCluster(planned, {}, {catalog, reference});
   return {
@@ -86,6 +90,7 @@ function renderFleet(input: ScenarioInput, priced: typeof catalog) {
     memo: {
       ...decided,
       options: decided.options.map(({plan: _plan, catalog: _catalog, forecast: _years, ...summary}) => summary),
+      failover: decided.failover?.changes,
       dataVersion: undefined,
       recommendation: summarizeSelectedPlan(decided.options, decided.fleet, priced, selected)
     },
@@ -93,10 +98,7 @@ function renderFleet(input: ScenarioInput, priced: typeof catalog) {
       describeFailureTolerance(failure, priced),
       ...failure.rows.map((row) => formatFailureSummary(row, priced))
     ],
-    layouts: [
-      describeWorstRegionFailure(planned, present, priced),
-      compareClusterLayoutsOverForecast(input, priced, "2026-11-22").caption
-    ],
+    layouts: [describeWorstRegionFailure(planned, present, priced), comparison.headline],
     rollout: summarizeCreationAndUpgradeTimes(planned, estimateCreationAndUpgradeTimes(planned, priced), priced),
     steps: listStepTexts(steps),
     checks: listStepTexts(checks),

@@ -80,7 +80,8 @@ export function renderMemoKeyFigures(
     "dl",
     "key-figures",
     required,
-    dimElementWhenStale(reserveNow, isForecastCurrent),
+    (reserve !== undefined || plan.scenario.priceBook === "onprem") &&
+      dimElementWhenStale(reserveNow, isForecastCurrent),
     mayPrepurchaseHardwareForGrowth(live) ? dimElementWhenStale(upfront, isForecastCurrent) : upfront,
     keyFigure(
       "Monthly (OpEx)",

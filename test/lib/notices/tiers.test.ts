@@ -64,17 +64,16 @@ describe("the table of BOM tiers", () => {
   });
 
   test("shows the vCPU and memory that enabling a tier would use on the planned servers", () => {
-    const {etcd} = offerBomTiers(
+    const offers = offerBomTiers(
       {clusters: 40, hosts: "new", serverSize: "64-cores", horizon: 1},
       onprem,
       "2026-11-22"
     );
-    expect(etcd?.textIfFree).toMatch(/^fits on the \d planned servers, using \d+ vCPU and \d+ GiB RAM/);
+    expect(offers.find(({id}) => id === "etcd")?.note).toMatch(/^using \d+ vCPU and \d+ GiB RAM/);
   });
 
-  test('says "saves $39/month" if enabling a tier lowers the cost by $39', () => {
+  test("names the hardware that a tier frees", () => {
     const added = {nodes: 2, vcpu: 0, memoryGiB: -32, objectTB: 0, month: -39.2};
-    expect(describeTierCostIfFreeOrCheaper(added.month, planned, onprem)).toBe("saves $39/month");
     expect(describeHardwareChange(added, onprem)).toBe("2 nodes (frees 32 GiB RAM)");
   });
 

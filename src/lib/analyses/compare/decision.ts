@@ -5,7 +5,6 @@ import {formatLongDate} from "../../common/text/dates.js";
 import {formatDuration, formatUsd, lowerFirst} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import {priceBookLabels} from "../../inputs/catalog/price-books.js";
-import type {Catalog} from "../../inputs/catalog/tables.js";
 import {formatFleetProviders, isHybridFleet} from "../../inputs/scenario/region-providers.js";
 import {addMonths, formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatTcoLabel} from "../../model/cost/cost.js";
@@ -18,10 +17,12 @@ import {computeDepreciationInWholeUsd} from "../growth/money.js";
 /** States what the memo's readers are asked to approve: the design and its hardware, or only what is added to theirs. */
 export function describeRequestedDecision(forecast: GrowthForecast, lacksFailover: boolean): string {
   const {catalog, growth, money} = forecast;
-  const purchases = buildActionPlan(forecast, catalog).filter(({kind}) => kind === "order" || kind === "reserve");
+  const hasOwned = forecast.installed.length > 0;
+  // A new plan in a cloud needs only a budget. Its instance types are in the appendix.
+  const actions = hasOwned || growth.scenario.priceBook === "onprem" ? buildActionPlan(forecast, catalog) : [];
+  const purchases = actions.filter(({kind}) => kind === "order" || kind === "reserve");
   const steps = purchases.filter(({neededBy}) => neededBy <= growth.start).map(({what}) => lowerFirst(what));
   const {approved} = growth.scenario;
-  const hasOwned = forecast.installed.length > 0;
   const id = !hasOwned ? "memo-decision" : steps.length ? "memo-decision/addition" : "memo-decision/nothing";
   const approvedOn = approved && formatLongDate(approved.date);
   const decision = formatMessage(catalog, id, {
@@ -51,7 +52,7 @@ export function describeRequestedDecision(forecast: GrowthForecast, lacksFailove
 }
 
 /** Offers the layout table's row with failover, and says what it buys. Returns `undefined` if that row does not work. */
-export function offerFailover(layouts: LayoutComparison, catalog: Catalog): Offer | undefined {
+export function offerFailover(layouts: LayoutComparison, {money, catalog}: GrowthForecast): Offer | undefined {
   const row = findFailover(layouts);
   if (!row || row.isCurrent) return undefined;
 
@@ -59,6 +60,7 @@ export function offerFailover(layouts: LayoutComparison, catalog: Catalog): Offe
   const params = {
     name,
     price: offer.price,
+    grows: Boolean(money?.toClusters),
     time: formatDuration(clusterFailure.recoveryMinutes),
     hasRegions: regions.length > 1
   };

@@ -143,7 +143,7 @@ export function buildDecisionMemo(
   const problem = describeInfeasibilityOrExceededLimit(chosen.plan, catalog);
   const misses = findForecastMisses(chosen.forecast);
   const gap = misses.some(({requirement}) => requirement === "survive") ? "" : chosen.redundancyGap;
-  const failover = gap && !problem && layouts ? offerFailover(layouts, catalog) : undefined;
+  const failover = gap && !problem && layouts ? offerFailover(layouts, chosen.forecast) : undefined;
   // The limits that a failover would exceed are for the appendix.
   const briefGap =
     gap &&

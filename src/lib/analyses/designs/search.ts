@@ -2,6 +2,7 @@
 // designs and the offers are all taken. See docs/designs.md.
 
 import {groups, least, sort, sum} from "d3-array";
+import {memoize} from "../../common/engine/memoize.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
@@ -72,8 +73,8 @@ export interface DesignSearchResult {
 /** A design replaces the automatic plan only if it saves more than this fraction of the TCO. */
 const MIN_SAVING = 0.05;
 
-/** A series ends once a count costs this many times the best design, because each cluster adds fixed overhead. */
-const MAX_COST_RATIO = 1.15;
+/** A count is too costly at this many times the TCO of the best design. */
+const MAX_COST_RATIO = 1.1;
 
 /** The most counts that are listed for one kind of design that qualifies. */
 const MAX_LISTED_COUNTS = 3;
@@ -169,16 +170,30 @@ function* assessSeries(
   const isTooCostly = ({tco, tradeOff}: Outcome) =>
     found.some(({design}) => isUsable(design) && (tradeOff || !design.tradeOff) && tco > MAX_COST_RATIO * design.tco);
 
-  for (const [index, series] of allSeries.entries())
+  const getTodayUsd = memoize(
+    (planned: Plan) => planned.cost?.month.plan ?? 0,
+    (planned) => [identifyDesign(planned)]
+  );
+
+  for (const [index, series] of allSeries.entries()) {
+    // Once a count is too costly, a higher one can win only with smaller nodes, which lower today's cost too.
+    let maxTodayUsd: number | undefined;
+
     for (const [position, placement] of series.entries()) {
       yield (index + position / series.length) / allSeries.length;
-      if (position > 0 && failsToday(fleet.planToday(placement), fleet.catalog)) continue;
 
-      // A design that still scales out can cost more than one that starts with all of its management clusters.
-      const designs = listVariants(placement, fleet).map(assess);
-      if (designs.every((design) => isTooCostly(design) && design.finalManagementClusters <= design.managementClusters))
-        break;
+      for (const changes of listVariants(placement, fleet)) {
+        const planned = fleet.planToday(changes);
+        if (maxTodayUsd !== undefined && getTodayUsd(planned) >= maxTodayUsd) continue;
+        if (position > 0 && failsToday(planned, fleet.catalog)) continue;
+
+        // A design that still scales out can cost more than one that starts with all of its management clusters.
+        const design = assess(changes);
+        if (isTooCostly(design) && design.finalManagementClusters <= design.managementClusters)
+          maxTodayUsd ??= design.amortizedMonthly;
+      }
     }
+  }
 
   // If nothing is usable, the highest counts come closest to an RTO or a blast radius.
   if (!found.some(({design}) => isUsable(design)))

@@ -8,7 +8,7 @@ import {type FleetGrowthMonteCarloResults, simulateGrowthRisk} from "../risk/gro
 import {parseSimulationUrlQuery} from "../risk/link.js";
 import {keepValidDistributionOverrides} from "../risk/overrides.js";
 import {listUncertainModelParameters} from "../risk/parameters.js";
-import {simulatePlanRisk} from "../risk/risk.js";
+import {type MonteCarloReportWithRawSamples, simulatePlanRisk} from "../risk/risk.js";
 import {computeOutcomeSensitivity, type OutcomeSensitivity, planAtParameterExtremes} from "../risk/sensitivity.js";
 
 /** Reads the simulation settings of a URL query string, and drops the ranges that do not apply to the plan. */
@@ -21,13 +21,21 @@ function readSettings(planned: Plan, catalog: Catalog, query: string) {
   };
 }
 
+export function simulateScenario(
+  input: ScenarioInput,
+  catalog: Catalog,
+  uncertainty: string
+): MonteCarloReportWithRawSamples {
+  return simulatePlanRisk(input, catalog, readSettings(plan(input, catalog), catalog, uncertainty));
+}
+
 /** Simulates how much each uncertain parameter affects the amortized monthly cost. */
 export function simulateCostSensitivity(
   input: ScenarioInput,
   catalog: Catalog,
   uncertainty: string
 ): OutcomeSensitivity {
-  const run = simulatePlanRisk(input, catalog, readSettings(plan(input, catalog), catalog, uncertainty));
+  const run = simulateScenario(input, catalog, uncertainty);
   return computeOutcomeSensitivity("month", run, planAtParameterExtremes(input, catalog, run.risk.parameters));
 }
 

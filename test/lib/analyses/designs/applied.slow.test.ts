@@ -1,10 +1,13 @@
 // Applies every kind of offer the way the site does, reopens the link, and compares its forecast with the price shown.
 
+import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
 import {offerFailover} from "../../../../src/lib/analyses/compare/decision.js";
-import {assessDesign} from "../../../../src/lib/analyses/designs/assessment/assess.js";
 import {listHostingChoices} from "../../../../src/lib/analyses/designs/candidates/providers.js";
+import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
+import {compareLayouts} from "../../../../src/lib/analyses/designs/comparison.js";
 import {
+  describeTierPrice,
   offerBomTiers,
   offerCanary,
   offerOtherMetricsStore
@@ -15,6 +18,7 @@ import {
 } from "../../../../src/lib/analyses/designs/offers/layout-advice.js";
 import {describeNkpClusterGuidance} from "../../../../src/lib/analyses/designs/offers/nkp-guidance.js";
 import {buildDesignReport} from "../../../../src/lib/analyses/designs/report.js";
+import {runSteps} from "../../../../src/lib/analyses/designs/steps.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {ForecastCostTotals} from "../../../../src/lib/analyses/growth/money.js";
 import {computePoolP90} from "../../../../src/lib/analyses/queries/ranges.js";
@@ -62,8 +66,7 @@ function readChange(text: string, unit: string): number {
   return (sign === "−" ? -1 : 1) * Number(digits.replaceAll(",", ""));
 }
 
-/** @param statesTco whether the text must state any change in TCO, even if it also states a change in payments */
-function expectPrice(text: string, input: ScenarioInput, changes: ScenarioInput, statesTco = false): void {
+function expectPrice(text: string, input: ScenarioInput, changes: ScenarioInput): void {
   const [before, after] = [apply(input, {}), apply(input, changes)];
   const change = (key: "atStart" | "eachMonth" | "tco") => Math.round(after[key]) - Math.round(before[key]);
 
@@ -71,8 +74,7 @@ function expectPrice(text: string, input: ScenarioInput, changes: ScenarioInput,
     change("atStart"),
     change("eachMonth")
   ]);
-  if (statesTco || !(change("atStart") || change("eachMonth")))
-    expect(readChange(text, " in \\S+ TCO"), text).toBe(change("tco"));
+  expect(readChange(text, " in \\S+ TCO"), text).toBe(change("tco"));
 }
 
 const fleets = {
@@ -88,60 +90,50 @@ describe.each(Object.entries(fleets))("the offers for %s", (_, query) => {
   const input = open(`?${query}&horizon=12&basis=demand&v=12`);
   const priced = getCatalog(input);
 
-  test("options cost what their column shows", () => {
-    const {options} = findDesignOptions(input, priced, today);
-    expect(options.filter(({isCurrent}) => isCurrent)).toHaveLength(1);
-    for (const {changes, design} of options)
-      expect(apply(input, changes)).toMatchObject({
-        atStart: design.upfront,
-        eachMonth: design.monthly,
-        tco: design.tco
-      });
+  test("layouts cost what their row shows", () => {
+    const {rows} = runSteps(compareLayouts(createFleet(input, priced, today), "all"));
+    expect(rows.filter(({isCurrent}) => isCurrent)).toHaveLength(1);
+    for (const {
+      changes,
+      monthly,
+      offer: {design}
+    } of rows) {
+      expect(apply(input, changes)).toMatchObject({atStart: design.upfront, eachMonth: monthly, tco: design.tco});
+      expect(sum(Object.values(design.tcoParts))).toBeCloseTo(design.tco, 1);
+    }
   });
 
   test("designs, savings and the recommended layout cost what is shown", () => {
     const {designs, savings, cheaperDesign} = buildDesignReport(input, priced, today);
-    for (const {changes, tco} of [...designs, ...savings, ...[cheaperDesign].flatMap((offer) => offer ?? [])])
-      expect(apply(input, changes).tco).toBe(tco);
+    for (const {changes, tco} of designs) expect(apply(input, changes).tco).toBe(tco);
+    for (const offer of [...savings, cheaperDesign]) if (offer) expectPrice(offer.price, input, offer.changes);
 
     const changes = designs[0]?.changes ?? {};
-    expectPrice(describeAdvisedLayout(input, changes, priced, today).sentence, input, changes, true);
-  });
-
-  test("named layouts cost what their row shows", () => {
-    const {columns, otherSizing} = compareClusterLayoutsOverForecast(input, priced, today);
-    for (const {changes, usd, monthlyUsd} of [...columns, ...(otherSizing ? [otherSizing] : [])])
-      expect(apply(input, changes)).toMatchObject({tco: usd, eachMonth: monthlyUsd});
+    expectPrice(describeAdvisedLayout(input, changes, priced, today).sentence, input, changes);
   });
 
   test("answers to the layout questions are priced against the plan on screen", () => {
     const answers = answerLayoutQuestions(input, priced, today).questions.flatMap(({answers}) => answers);
-    for (const {instead} of answers) if (instead) expectPrice(instead.outcome, input, instead.changes, true);
+    for (const {instead} of answers) if (instead) expectPrice(instead.outcome, input, instead.changes);
   });
 
   test("tier switches, the canary and the other metrics store cost what is shown", () => {
-    const tiers = Object.values(offerBomTiers(input, priced, today)).map((tier) => ({
-      changes: tier.changes,
-      text: describeBomTierPrice(tier, assessDesign(input, priced, today), priced)
-    }));
+    const tiers = offerBomTiers(input, priced, today);
     expect(tiers.length).toBeGreaterThan(0);
     for (const offer of [...tiers, offerCanary(input, priced, today), offerOtherMetricsStore(input, priced, today)])
-      if (offer) expectPrice(offer.text, input, offer.changes);
+      if (offer) expectPrice(offer.price, input, offer.changes);
   });
 
-  test("dedicated pools add the amortized cost that the terminal report and the order list show", () => {
-    const pools = listDisabledOptionalBomTiers(plan(input, priced), priced).filter(({added}) => !added.objectTB);
-    for (const {added, input: changes} of pools.filter(({id}) => id !== "thanos"))
-      expect(apply(input, changes).amortizedMonthly - apply(input, {}).amortizedMonthly).toBeCloseTo(
-        added.month ?? 0,
-        2
-      );
+  test("optional tiers cost what the terminal report and the order list show", () => {
+    for (const tier of listDisabledOptionalBomTiers(plan(input, priced), priced))
+      if (tier.id !== "object-storage")
+        expectPrice(describeTierPrice(tier, forecastGrowth(input, priced, today)), input, tier.input);
   });
 
   test("failover and sizing for the P90 cost what is shown", () => {
     const forecast = forecastGrowth(input, priced, today);
-    const failover = offerFailover(forecast);
-    expectPrice(failover?.text ?? "no offer", input, failover?.changes ?? {survive: "management-cluster"}, true);
+    const failover = offerFailover(runSteps(compareLayouts(createFleet(input, priced, today), "named")), forecast);
+    expectPrice(failover?.note ?? "no offer", input, failover?.changes ?? {survive: "management-cluster"});
 
     const {offer} = computePoolP90(input, priced, today);
     if (offer) expectPrice(offer.price, input, offer.changes);
@@ -151,7 +143,7 @@ describe.each(Object.entries(fleets))("the offers for %s", (_, query) => {
     for (const {changes} of listHostingChoices(input, books, catalog)) {
       const changed = {...input, ...changes};
       const setting = {input: changed, uncertainty: "", book: {id: resolvePriceBookId(changed)}};
-      const {upfront, monthly, tco} = (await service.answer(setting, {type: "hosting", today}))?.design ?? {};
+      const {upfront, monthly, tco} = (await service.answer({...setting, name: "hosting", today}))?.design ?? {};
       expect(apply(input, changes)).toMatchObject({atStart: upfront, eachMonth: monthly, tco});
     }
   });

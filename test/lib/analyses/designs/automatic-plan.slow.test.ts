@@ -3,17 +3,11 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {assessDesign} from "../../../../src/lib/analyses/designs/assessment/assess.js";
+import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
 import {offerCheaperDesign} from "../../../../src/lib/analyses/designs/offers/recommendation.js";
 import {buildDesignReport} from "../../../../src/lib/analyses/designs/report.js";
-import {
-  type DesignSearchResult,
-  getCurrentDesign,
-  searchDesigns,
-  searchDesignsInSteps
-} from "../../../../src/lib/analyses/designs/search.js";
-import {runSteps} from "../../../../src/lib/analyses/designs/steps.js";
+import {type DesignSearchResult, getCurrentDesign, searchDesigns} from "../../../../src/lib/analyses/designs/search.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
-import {findCheaperDesign} from "../../../../src/lib/analyses/queries/designs.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import {getCatalog, realisticFleet, toScenario} from "../../../sizing-properties/fleets.js";
@@ -21,8 +15,7 @@ import {onprem} from "../../../support/priced.js";
 
 const TODAY = "2026-12-28";
 
-const search = (input: ScenarioInput): DesignSearchResult =>
-  runSteps(searchDesignsInSteps(input, getCatalog(input), TODAY, {skipsTradeOffs: true}));
+const search = (input: ScenarioInput): DesignSearchResult => searchDesigns(input, getCatalog(input), TODAY);
 const getTco = (input: ScenarioInput) => forecastGrowth(input, getCatalog(input), TODAY).money?.tco;
 
 test("the automatic plan is within 5 percent of the recommendation for 90 percent of generated fleets", () => {
@@ -103,11 +96,10 @@ describe("a cheaper design that gives something up", () => {
 describe("the offer of a cheaper design", () => {
   test("has the price of applying it, and then disappears", () => {
     const input = {clusters: 100, managementClusters: 4, horizon: 12};
-    const offer = offerCheaperDesign(search(input), onprem);
-    expect(runSteps(findCheaperDesign(input, onprem, TODAY))).toEqual(offer);
+    const offer = offerCheaperDesign(search(input), createFleet(input, onprem, TODAY));
     const applied = {...input, ...offer?.changes};
 
     expect(offer?.addedUsd).toBe(Math.round(getTco(applied) ?? 0) - Math.round(getTco(input) ?? 0));
-    expect(offerCheaperDesign(search(applied), onprem)).toBeNull();
+    expect(offerCheaperDesign(search(applied), createFleet(applied, onprem, TODAY))).toBeNull();
   });
 });

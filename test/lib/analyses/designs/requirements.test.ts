@@ -3,9 +3,18 @@ import {describe, expect, test} from "vitest";
 import {buildArchitectureDiagram, describeClusterCardLoad} from "../../../../src/lib/analyses/bom/architecture.js";
 import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
 import {buildDecisionMemo} from "../../../../src/lib/analyses/compare/memo.js";
+import {assessDesign} from "../../../../src/lib/analyses/designs/assessment/assess.js";
 import {countClustersWithinBudget} from "../../../../src/lib/analyses/designs/assessment/budget.js";
-import {findRequirementMisses} from "../../../../src/lib/analyses/designs/assessment/requirements.js";
+import {
+  findForecastMisses,
+  findRequirementMisses
+} from "../../../../src/lib/analyses/designs/assessment/requirements.js";
+import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
+import {compareLayouts} from "../../../../src/lib/analyses/designs/comparison.js";
+import {searchDesigns} from "../../../../src/lib/analyses/designs/search.js";
+import {runSteps} from "../../../../src/lib/analyses/designs/steps.js";
 import {analyzeZoneClusterAndRegionOutages} from "../../../../src/lib/analyses/failure/failure.js";
+import {findWorstFailure} from "../../../../src/lib/analyses/failure/messages.js";
 import {findSlowestRecovery} from "../../../../src/lib/analyses/failure/resilience.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
@@ -178,8 +187,58 @@ describe("the budget", () => {
 test("the memo offers failover at the TCO that requiring it gives", () => {
   const input = {clusters: 300};
   const option = {letter: "a", name: "", plan: plan(input, onprem), catalog: onprem};
-  const {failover} = buildDecisionMemo([option], onprem, new Date(TODAY));
+  const {failover} = buildDecisionMemo(
+    [option],
+    onprem,
+    new Date(TODAY),
+    0,
+    runSteps(compareLayouts(createFleet(input, onprem, TODAY), "named"))
+  );
   const getTco = (changes = {}) => Math.round(forecastGrowth({...input, ...changes}, onprem, TODAY).money?.tco ?? 0);
 
-  expect(failover?.text).toContain(`+$${(getTco(failover?.changes) - getTco()).toLocaleString("en-US")} in 3-year TCO`);
+  expect(failover?.note).toContain(`+$${(getTco(failover?.changes) - getTco()).toLocaleString("en-US")} in 3-year TCO`);
+});
+
+describe("an RTO whose survivors lack the hardware", () => {
+  const input = {
+    clusters: 400,
+    provider: "vsphere",
+    regions: createEqualRegions(2),
+    hosts: "new",
+    minManagementClusters: 2,
+    clustersPercent: 0,
+    rtoMinutes: 60
+  } as const;
+  const findMisses = (changes: ScenarioInput, catalog = onprem) =>
+    findRequirementMisses([{plan: plan({...input, ...changes}, catalog)}], catalog);
+
+  test("is missed, however long it is, because servers take months", () => {
+    for (const rtoMinutes of [60, 10_080])
+      expect(findMisses({rtoMinutes})).toMatchObject([{requirement: "rtoMinutes", month: 0, needed: null}]);
+  });
+
+  test("is missed if the only region with management clusters fails", () => {
+    expect(findMisses({layout: "multi", failoverReserve: "spread", rtoMinutes: 600})).toHaveLength(1);
+  });
+
+  test("is met if hardware is available at once", () => {
+    expect(findMisses({leadMonths: 0})).toEqual([]);
+    expect(findMisses({provider: "aws", rtoMinutes: 600}, aws)).toEqual([]);
+  });
+
+  test("is met by the recommended design, which survives the failure on a reserve", () => {
+    const [best] = searchDesigns(input, onprem, TODAY).designs;
+    const failure = analyzeZoneClusterAndRegionOutages(plan(best?.scenario ?? {}, onprem), onprem);
+
+    expect(best).toMatchObject({isRecommended: true, failoverReserve: "spread"});
+    expect(findWorstFailure(failure, "management-cluster").survived).toBe(true);
+  });
+});
+
+test("an assessment dates a later miss by its period's peak, and the plan on screen by its month", () => {
+  const fleet = {clusters: 300, clustersPercent: 40};
+  const input = {...fleet, rtoMinutes: Math.ceil(assessDesign(fleet, onprem, TODAY).recoveryMinutes) + 1};
+
+  expect(assessDesign(input, onprem, TODAY).misses[0]?.summary).toBe("Misses the RTO by January 2028");
+  expect(findForecastMisses(forecastGrowth(input, onprem, TODAY))[0]?.summary).toMatch(/ from \w+ 2027$/);
 });

@@ -1,11 +1,13 @@
 import {describe, expect, test} from "vitest";
 import {buildDecisionMemo, summarizeSelectedPlan} from "../../../../src/lib/analyses/compare/memo.js";
+import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
 import {areSavingsExclusive, findWaysToSave} from "../../../../src/lib/analyses/designs/offers/savings.js";
 import {buildDesignReport} from "../../../../src/lib/analyses/designs/report.js";
 import {runSteps} from "../../../../src/lib/analyses/designs/steps.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
+import type {Offer} from "../../../../src/lib/model/cost/server-tco.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {aws, azure, catalogs, onprem} from "../../../support/priced.js";
 
@@ -13,7 +15,7 @@ const TODAY = "2026-12-28";
 const {hetzner} = catalogs;
 
 const listSavingIds = (input: ScenarioInput, catalog = onprem) =>
-  runSteps(findWaysToSave(input, catalog, TODAY)).savings.map(({id}) => id);
+  runSteps(findWaysToSave(createFleet(input, catalog, TODAY))).savings.map(({id}) => id);
 
 describe("ways to save on Azure with a budget of $6,000", () => {
   const input = {
@@ -24,9 +26,9 @@ describe("ways to save on Azure with a budget of $6,000", () => {
     tieredRetention: false,
     budget: 6_000
   } as const;
-  const {savings, withinBudget} = runSteps(findWaysToSave(input, azure, TODAY));
+  const {savings, withinBudget} = runSteps(findWaysToSave(createFleet(input, azure, TODAY)));
   const forecast = (changes: ScenarioInput) => forecastGrowth({...input, ...changes}, azure, TODAY);
-  const find = (id: string) => savings.find((saving) => saving.id === id) as Saving;
+  const find = (id: string) => savings.find((saving) => saving.id === id) as Offer;
 
   test("include commitments, private networking, retention, Arm and AKS", () => {
     expect(savings.map(({id}) => id)).toEqual(
@@ -36,7 +38,7 @@ describe("ways to save on Azure with a budget of $6,000", () => {
 
   test("are ranked by the TCO that applying each one gives", () => {
     const applied = savings.map(({changes}) => forecast(changes).money?.tco ?? 0);
-    expect(savings.map(({tco}) => tco)).toEqual(applied);
+    expect(savings.map(({design}) => design.tco)).toEqual(applied);
     expect(applied).toEqual(applied.toSorted((a, b) => a - b));
   });
 
@@ -71,7 +73,7 @@ describe("ways to save for a small fleet", () => {
   test("include one management cluster instead of two, with its larger blast radius", () => {
     const [saving] = buildDesignReport({clusters: 60, managementClusters: 2}, onprem, TODAY).savings;
     expect(saving).toMatchObject({id: "design", changes: {managementClusters: "auto"}});
-    expect(saving?.tradeOff).toContain("blast radius 100% instead of 50%");
+    expect(saving?.note).toContain("blast radius 100% instead of 50%");
   });
 });
 

@@ -3,12 +3,13 @@ import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {assessDesign} from "../../../../src/lib/analyses/designs/assessment/assess.js";
 import {findRequirementMisses} from "../../../../src/lib/analyses/designs/assessment/requirements.js";
-import {applyChanges} from "../../../../src/lib/analyses/designs/candidates/settings.js";
+import {applyChanges, createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
 import {listDesignSpace} from "../../../../src/lib/analyses/designs/candidates/space.js";
 import {qualifies, searchDesigns} from "../../../../src/lib/analyses/designs/search.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
+import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";
 import {realisticFleet} from "../../../sizing-properties/fleets.js";
 import {catalogs, onprem} from "../../../support/priced.js";
@@ -51,7 +52,7 @@ describe("the search", () => {
     expect(qualifies(relaxed)).toBe(true);
   });
 
-  test("finds the cheapest count even if the sample months overestimate it", () => {
+  test("finds the cheapest count even if lower counts already cost too much", () => {
     const input = {
       clusters: 914,
       machines: 7_312,
@@ -99,7 +100,7 @@ const requirements = fc.record(
   {requiredKeys: []}
 );
 
-/** Set SEARCH_FLEETS=100 for the full comparison, which takes about 30 minutes. */
+/** Set SEARCH_FLEETS=100 for the full comparison. */
 const fleetCount = Number(process.env.SEARCH_FLEETS ?? 4);
 
 const fleets = fc
@@ -114,20 +115,41 @@ const fleets = fc
     return {...fleet, machines: fleet.clusters * machinesPerCluster, ...required};
   });
 
-test.each(fleets)(
-  "the recommendation is within 2 percent of an exhaustive search: %j",
+/** Fleets whose TCO falls again at a higher count. */
+const uneven: ScenarioInput[] = [
+  {...initialExampleScenario, provider: "metal3"},
+  {...initialExampleScenario, survive: "region"},
+  {
+    clusters: 605,
+    machines: 52_635,
+    provider: "proxmox",
+    platform: "palette",
+    centraliseMetrics: true,
+    hosts: "new",
+    survive: "management-cluster",
+    rtoMinutes: 120
+  }
+];
+
+test.each([...fleets, ...uneven])(
+  "the recommended and the lowest-cost design match an exhaustive search: %j",
   (input) => {
     const catalog = catalogs[resolvePriceBookId(input)];
     const {designs} = searchDesigns(input, catalog, TODAY);
     const [best] = designs;
-    const space = [{}, ...listDesignSpace(sampleFleet(input, catalog, TODAY))];
+    const space = [{}, ...listDesignSpace(createFleet(input, catalog, TODAY))];
     const assessed = space.map((changes) => assessDesign(applyChanges(input, changes), catalog, TODAY));
     const lowestTco = min(assessed.filter(qualifies), ({tco}) => tco);
     const withoutTradeOffs = assessed.filter((design) => qualifies(design) && !design.tradeOff);
 
     if (lowestTco !== undefined) {
       expect(best?.isRecommended).toBe(true);
-      expect(best?.tco).toBeLessThanOrEqual(1.02 * (min(withoutTradeOffs, ({tco}) => tco) ?? lowestTco));
+      // The automatic plan stays unless another design saves over 5%.
+      expect(best?.tco).toBeLessThanOrEqual(
+        (best?.isCurrent ? 1 / 0.95 : 1.02) * (min(withoutTradeOffs, ({tco}) => tco) ?? lowestTco)
+      );
+      if (!best?.isCurrent && assessed[0] && qualifies(assessed[0]))
+        expect(best?.tco).toBeLessThan(0.95 * assessed[0].tco);
       expect(Boolean(best?.tradeOff)).toBe(!withoutTradeOffs.length);
       expect(designs.find(({isLowestCost}) => isLowestCost)?.tco).toBeLessThanOrEqual(1.02 * lowestTco);
     }

@@ -2,6 +2,7 @@
 
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
+import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
 import {findWaysToSave} from "../../../../src/lib/analyses/designs/offers/savings.js";
 import {runSteps} from "../../../../src/lib/analyses/designs/steps.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
@@ -31,7 +32,7 @@ describe("a commitment that is billed monthly", () => {
   });
 
   test("is a way to save only if it ends within the forecast", () => {
-    const {savings} = runSteps(findWaysToSave({...steady, horizon: 12}, catalogs.gcp, TODAY));
+    const {savings} = runSteps(findWaysToSave(createFleet({...steady, horizon: 12}, catalogs.gcp, TODAY)));
     expect(savings.map(({id}) => id).filter((id) => id.startsWith("commit"))).toEqual(["commit-1yr"]);
   });
 });

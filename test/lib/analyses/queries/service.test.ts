@@ -4,20 +4,33 @@ import {buildExportedGrowthForecast} from "../../../../src/lib/analyses/growth/e
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {PlannerQueryInputs} from "../../../../src/lib/analyses/queries/context.js";
 import {createPlannerQueryService} from "../../../../src/lib/analyses/queries/service.js";
+import {simulateScenario} from "../../../../src/lib/analyses/queries/simulation.js";
 import {parseSimulationUrlQuery} from "../../../../src/lib/analyses/risk/link.js";
 import {simulatePlanRisk} from "../../../../src/lib/analyses/risk/risk.js";
 import {
+  computeOutcomeSensitivity,
   computeRankCorrelations,
   computeTornadoBars,
-  planAtParameterExtremes
+  planAtParameterExtremes,
+  type SimulationOutcomeId
 } from "../../../../src/lib/analyses/risk/sensitivity.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {catalog, priceBook} from "../../../support/library.js";
 import {onprem as priced} from "../../../support/priced.js";
 
 const fewDraws = "u.draws=200";
-const setting: PlannerQueryInputs = {input: {clusters: 300}, uncertainty: fewDraws, book: {id: "onprem"}};
+const setting: PlannerQueryInputs = {
+  input: {clusters: 300},
+  today: "2026-12-23",
+  uncertainty: fewDraws,
+  book: {id: "onprem"}
+};
 const createService = () => createPlannerQueryService({catalog: async () => catalog, book: priceBook});
+
+function findSensitivity({input, uncertainty}: PlannerQueryInputs, outcome: SimulationOutcomeId) {
+  const run = simulateScenario(input, priced, uncertainty);
+  return computeOutcomeSensitivity(outcome, run, planAtParameterExtremes(input, priced, run.risk.parameters));
+}
 
 describe("the Web Worker's query service", () => {
   test("gives the same risk results whether a parameter is set to a constant in the URL or in its data table", async () => {
@@ -25,23 +38,22 @@ describe("the Web Worker's query service", () => {
     const rows = catalog.constants.map((row) =>
       row.id === "object-size" ? {...row, low: 5, likely: 5, high: 5} : row
     );
-    const {limits} = simulateScenario(fixed, priced).run.risk;
+    const {limits} = simulateScenario(fixed.input, priced, fixed.uncertainty).risk;
     const utilisations = (all: typeof limits) => Object.fromEntries(all.map(({id, utilisation}) => [id, utilisation]));
     expect(utilisations(limits)).toEqual(
-      utilisations(simulateScenario(setting, {...priced, constants: rows}).run.risk.limits)
+      utilisations(simulateScenario(setting.input, {...priced, constants: rows}, setting.uncertainty).risk.limits)
     );
-    expect(utilisations(limits)).not.toEqual(utilisations(simulateScenario(setting, priced).run.risk.limits));
-    const {correlations} = await createService().answer(fixed, {type: "outcome", outcome: "limit/etcd-db"});
+    expect(utilisations(limits)).not.toEqual(
+      utilisations(simulateScenario(setting.input, priced, setting.uncertainty).risk.limits)
+    );
+    const {correlations} = findSensitivity(fixed, "limit/etcd-db");
     expect(correlations.map(({parameter}) => parameter)).not.toContain("constant/object-size");
   });
 
   test("centers the sensitivity chart on the user's most likely values", async () => {
     const input = {...setting.input, policyCap: 500};
     const marked = {...setting, input, uncertainty: `${fewDraws}&u.input/clusters=350~400~450`};
-    const {plan: planned, base} = await createService().answer(marked, {
-      type: "outcome",
-      outcome: "limit/clusters-per-management-cluster"
-    });
+    const {plan: planned, base} = findSensitivity(marked, "limit/clusters-per-management-cluster");
     expect([planned, base]).toEqual([0.6, 0.8]);
   });
 
@@ -51,20 +63,20 @@ describe("the Web Worker's query service", () => {
       priced,
       parseSimulationUrlQuery(fewDraws).uncertainty
     );
-    const answer = await createService().answer(setting, {type: "outcome", outcome: "month"});
+    const answer = await createService().answer({...setting, name: "sensitivity"});
     expect([answer.plan, answer.base]).toEqual(Array(2).fill(plan({clusters: 300}, priced).cost?.month.plan));
     expect(answer.bars).toEqual(
       computeTornadoBars("month", planAtParameterExtremes({clusters: 300}, priced, risk.parameters))
     );
     expect(answer.correlations).toEqual(computeRankCorrelations("month", plans, sample));
-    const limit = await createService().answer(setting, {type: "outcome", outcome: "limit/objects-per-namespace"});
+    const limit = findSensitivity(setting, "limit/objects-per-namespace");
     expect(limit).toMatchObject({plan: Number.NaN, bars: [], correlations: []});
   });
 
   test("runs 500 simulations for a large plan unless a count is requested", () => {
     const countDraws = (managementClusters: number, uncertainty: string) => {
       const input = {clusters: 900, machines: 9_000, layout: "multi", managementClusters} as const;
-      return simulateScenario({input, uncertainty}, catalog).run.risk.draws;
+      return simulateScenario(input, catalog, uncertainty).risk.draws;
     };
     expect(countDraws(9, "")).toBe(500);
     expect(countDraws(9, fewDraws)).toBe(200);
@@ -74,39 +86,44 @@ describe("the Web Worker's query service", () => {
   test("answers overview and forecast queries with structured-cloneable data", async () => {
     const input = {clusters: 300, to: 600, by: "2028-12-01"};
     const today = "2026-12-23";
-    const answer = await createService().answer({...setting, input}, {type: "overview", today});
-    const forecast = await createService().answer({...setting, input}, {type: "forecast", today});
+    const answer = await createService().answer({...setting, input, name: "details"});
+    const forecast = await createService().answer({...setting, input, name: "forecast"});
     const {scenario} = plan(input, priced);
     const capacity = forecastRemainingCapacity(forecastGrowth(scenario, priced, today));
     const {actions} = buildExportedGrowthForecast(scenario, priced, today) ?? {};
     const {enough, months, shortages} = forecast;
-    expect([{rows: answer.utilization, enough, months, shortages}, forecast.actions]).toEqual([capacity, actions]);
+    expect([{rows: capacity.rows, enough, months, shortages}, forecast.actions]).toEqual([capacity, actions]);
+    // Only a distant resource may differ from its exact row, and it must carry what its row says.
+    expect(answer.utilization[0]).toEqual(capacity.rows[0]);
+    expect(answer.utilization.some(({isDistant}) => isDistant)).toBe(true);
+    for (const exact of capacity.rows) {
+      const row = answer.utilization.find(({id}) => id === exact.id);
+      if (row?.isDistant) expect(row.clusters).toBeLessThanOrEqual(exact.clusters ?? Infinity);
+      else expect(row).toEqual(exact);
+    }
     expect(structuredClone(forecast)).toEqual(forecast);
     expect(structuredClone(answer)).toEqual(answer);
   });
 
   test("answers a layouts query with structured-cloneable data", async () => {
-    const answer = await createService().answer(setting, {type: "layouts", today: "2026-12-23"});
-    expect(answer.columns.map(({isCurrent}) => isCurrent).lastIndexOf(true)).toBe(0);
+    const answer = await createService().answer({...setting, name: "rankedLayouts"});
+    expect(answer.rows.map(({isCurrent}) => isCurrent).lastIndexOf(true)).toBe(0);
     expect(structuredClone(answer)).toEqual(answer);
   });
 
-  test("reports the progress of a design search, and returns structured-cloneable data", async () => {
+  test("pauses between the steps of a design search, and returns structured-cloneable data", async () => {
     const fractions: number[] = [];
-    const answer = await createService().answer(setting, {type: "designs", today: "2026-12-23"}, async (fraction) => {
+    const answer = await createService().answer({...setting, name: "savings"}, async (fraction) => {
       fractions.push(fraction);
     });
 
     expect(fractions.length).toBeGreaterThan(3);
-    expect(fractions).toEqual(fractions.toSorted((a, b) => a - b));
     expect(fractions.at(-1)).toBeLessThanOrEqual(1);
     expect(structuredClone(answer)).toEqual(answer);
   });
 
   test("ends a design search when the progress listener rejects", async () => {
     const cancel = () => Promise.reject(new Error("canceled"));
-    await expect(createService().answer(setting, {type: "designs", today: "2026-12-23"}, cancel)).rejects.toThrow(
-      "canceled"
-    );
+    await expect(createService().answer({...setting, name: "savings"}, cancel)).rejects.toThrow("canceled");
   });
 });

@@ -67,11 +67,8 @@ describe("an override", () => {
       [smallPrism, {...onprem, limits}],
       [fleet, onprem]
     ] as const) {
-      const answer = await service.answer(
-        {input, uncertainty: "", book: {id: "onprem"}},
-        {type: "money", today: TODAY}
-      );
-      expect(answer?.tco).toBeCloseTo(forecastGrowth(fleet, tables, TODAY).money?.tco ?? Number.NaN);
+      const answer = await service.answer({input, uncertainty: "", book: {id: "onprem"}, name: "cost", today: TODAY});
+      expect(answer?.money.tco).toBeCloseTo(forecastGrowth(fleet, tables, TODAY).money?.tco ?? Number.NaN);
     }
   });
 

@@ -1,6 +1,8 @@
 import {readFileSync} from "node:fs";
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
+import {listLayouts} from "../../../../src/lib/analyses/designs/candidates/named.js";
+import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
 import {explain} from "../../../../src/lib/analyses/explain/explain.js";
 import {analyzeZoneClusterAndRegionOutages} from "../../../../src/lib/analyses/failure/failure.js";
 import {forecastRemainingCapacity} from "../../../../src/lib/analyses/growth/capacity-table.js";
@@ -220,10 +222,10 @@ describe("one hub", () => {
   });
 
   test("is compared with management clusters per provider", () => {
-    const {columns} = compareClusterLayoutsOverForecast({...hybrid, horizon: 2}, catalog, TODAY);
-    expect(columns.slice(0, 2).map(({regions}) => regions)).toEqual([
-      [1, 0, 1],
-      [1, 0, 0]
+    const layouts = listLayouts(createFleet({...hybrid, horizon: 2}, catalog, TODAY));
+    expect(layouts.filter(({id, isCurrent}) => isCurrent || id === "central").map(({regions}) => regions)).toEqual([
+      [1, 0, 0],
+      [1, 0, 1]
     ]);
   });
 });

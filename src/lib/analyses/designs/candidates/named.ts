@@ -110,7 +110,8 @@ export function toLayout(id: string, changes: ScenarioInput, {planToday, catalog
     id,
     name: text("name", {
       name: isRegional ? formatMessage(catalog, "layout-name/regional") : isCentral ? centralName : name,
-      hasFailover: getKeptReserve(planned) !== "none"
+      hasFailover: getKeptReserve(planned) !== "none" && (isOneRegion || planned.scenario.survive === "region"),
+      hasReserve: getKeptReserve(planned) !== "none"
     }),
     description: isCentral
       ? text("central", {count: management.clusters, region: !isOneRegion && used[0]?.name})
