@@ -56,13 +56,13 @@ export function offerFailover(layouts: LayoutComparison, {money, catalog}: Growt
   const row = findFailover(layouts);
   if (!row || row.isCurrent) return undefined;
 
-  const {name, offer, regions, clusterFailure} = row;
+  const {name, offer, regionFailure, clusterFailure} = row;
   const params = {
     name,
     price: offer.price,
     grows: Boolean(money?.toClusters),
     time: formatDuration(clusterFailure.recoveryMinutes),
-    hasRegions: regions.length > 1
+    hasRegions: regionFailure.isCovered
   };
   return {...offer, note: formatMessage(catalog, "memo-failover", params)};
 }

@@ -8,7 +8,6 @@ import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario, ScenarioInput} from "../../inputs/scenario/fields.js";
 import {requiresFailover} from "../../model/placement/failover-policy.js";
-import {listRegionsAcrossEnvironments} from "../../model/placement/placement.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {assessCandidate, type Candidate, type DesignAssessment, findDrawback} from "./assessment/assess.js";
 import {
@@ -19,7 +18,14 @@ import {
   requirementIds
 } from "./assessment/requirements.js";
 import {survivedFailureLabels} from "./assessment/survival.js";
-import {applyChanges, automaticManagement, createFleet, type Fleet, identifyDesign} from "./candidates/settings.js";
+import {
+  applyChanges,
+  automaticManagement,
+  createFleet,
+  type Fleet,
+  identifyDesign,
+  isInEveryRegion
+} from "./candidates/settings.js";
 import {
   type CandidateSeries,
   listPlacements,
@@ -170,27 +176,26 @@ function* assessSeries(
   const isTooCostly = ({tco, tradeOff}: Outcome) =>
     found.some(({design}) => isUsable(design) && (tradeOff || !design.tradeOff) && tco > MAX_COST_RATIO * design.tco);
 
-  const getTodayUsd = memoize(
+  const getUsd = memoize(
     (planned: Plan) => planned.cost?.month.plan ?? 0,
     (planned) => [identifyDesign(planned)]
   );
 
   for (const [index, series] of allSeries.entries()) {
-    // Once a count is too costly, a higher one can win only with smaller nodes, which lower today's cost too.
-    let maxTodayUsd: number | undefined;
+    // Once a count is too costly, a higher one can win only with smaller nodes, which cost less for the largest fleet.
+    let maxPeakUsd: number | undefined;
 
     for (const [position, placement] of series.entries()) {
       yield (index + position / series.length) / allSeries.length;
 
       for (const changes of listVariants(placement, fleet)) {
-        const planned = fleet.planToday(changes);
-        if (maxTodayUsd !== undefined && getTodayUsd(planned) >= maxTodayUsd) continue;
-        if (position > 0 && failsToday(planned, fleet.catalog)) continue;
+        if (maxPeakUsd !== undefined && getUsd(fleet.planPeak(changes)) >= maxPeakUsd) continue;
+        if (position > 0 && failsToday(fleet.planToday(changes), fleet.catalog)) continue;
 
         // A design that still scales out can cost more than one that starts with all of its management clusters.
         const design = assess(changes);
         if (isTooCostly(design) && design.finalManagementClusters <= design.managementClusters)
-          maxTodayUsd ??= design.amortizedMonthly;
+          maxPeakUsd ??= getUsd(fleet.planPeak(changes));
       }
     }
   }
@@ -207,9 +212,8 @@ function* assessSeries(
 
 /** Returns a key that is equal for candidates that start with the same design and grow by the same rules. */
 function identifyCandidate(planned: Plan): string {
-  const {scenario, management} = planned;
-  const isEverywhere = listRegionsAcrossEnvironments(management).every(({managementClusters}) => managementClusters);
-  return [identifyDesign(planned), scenario.scaleOutAt, isEverywhere || scenario.layout].join();
+  const {scaleOutAt, layout} = planned.scenario;
+  return [identifyDesign(planned), scaleOutAt, isInEveryRegion(planned) || layout].join();
 }
 
 /** Returns whether today's plan already rules a candidate out, so that it needs no forecast. */

@@ -20,6 +20,7 @@ import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {formatLayoutsCsv} from "../../../../src/lib/outputs/layouts.js";
 import {renderLayoutsSvg} from "../../../../src/lib/outputs/layouts-svg.js";
+import {getCatalog} from "../../../sizing-properties/fleets.js";
 
 const today = "2026-12-29";
 const compare = (input: ScenarioInput, depth: ComparisonDepth = "named") =>

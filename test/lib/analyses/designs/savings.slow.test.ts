@@ -1,13 +1,13 @@
 import {describe, expect, test} from "vitest";
 import {buildDecisionMemo, summarizeSelectedPlan} from "../../../../src/lib/analyses/compare/memo.js";
 import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
+import type {Offer} from "../../../../src/lib/analyses/designs/offers/offer.js";
 import {areSavingsExclusive, findWaysToSave} from "../../../../src/lib/analyses/designs/offers/savings.js";
 import {buildDesignReport} from "../../../../src/lib/analyses/designs/report.js";
 import {runSteps} from "../../../../src/lib/analyses/designs/steps.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
-import type {Offer} from "../../../../src/lib/model/cost/server-tco.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {aws, azure, catalogs, onprem} from "../../../support/priced.js";
 

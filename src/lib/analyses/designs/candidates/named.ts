@@ -7,6 +7,7 @@ import {offersGuideSizing} from "../../../inputs/scenario/platform.js";
 import {isHybridFleet} from "../../../inputs/scenario/region-providers.js";
 import {findConflictBetweenScenarioFields} from "../../../inputs/scenario/scenario.js";
 import {requiresFailover} from "../../../model/placement/failover-policy.js";
+import {countRegionFailoverTargets} from "../../failure/resilience.js";
 import {getLayoutNameAndDescription} from "./describe.js";
 import {explainWhyLayoutIsRuledOut} from "./layouts.js";
 import {
@@ -71,15 +72,21 @@ function defineLayouts({scenario, planToday}: Fleet): {main: ChangesById; others
   const single = {...automatic, layout: "single"} as const;
   const sharded = {...automatic, layout: "sharded"} as const;
 
-  if (scenario.regions.length > 1)
+  if (scenario.regions.length > 1) {
+    // A provider or an environment that has only one region can still survive the loss of a management cluster.
+    const failover = {...automatic, layout: "regional", survive: "region"} as const;
+    const canLoseRegion =
+      scenario.survive === "region" ||
+      scenario.regions.every(({name}) => countRegionFailoverTargets(name, planToday(failover)));
     return {
       main: {
         central: {...automatic, layout: "multi", ...(isHybridFleet(scenario) && {hybridManagement: "hub"})},
         spread: {...automatic, layout: "regional"},
-        failover: {...automatic, layout: "regional", survive: "region"}
+        failover: canLoseRegion ? failover : {...failover, survive: "management-cluster"}
       },
       others: {automatic, single, sharded, hierarchical: {...automatic, layout: "hierarchical"}}
     };
+  }
 
   const {clusters, environments} = planToday(automatic).management;
   const fewest = environments?.length ?? 1;

@@ -20,7 +20,7 @@ import {
   withFleetSize
 } from "../../../model/fleet/projection.js";
 import {type FailoverReserve, resolveFailoverReserve} from "../../../model/placement/failover-policy.js";
-import {includesStandby} from "../../../model/placement/placement.js";
+import {includesStandby, listRegionsAcrossEnvironments} from "../../../model/placement/placement.js";
 import {getPlanOrigin, type Plan, plan} from "../../../model/plan/plan.js";
 
 /** The settings that let Headroom place the fewest management clusters that the fleet needs. */
@@ -77,7 +77,7 @@ export interface Fleet {
   readonly planPeak: (changes: ScenarioInput) => Plan;
 }
 
-const MAX_CACHED_PLANS = 8;
+const MAX_CACHED_PLANS = 12;
 
 /** @param current the scenario's own plan, if the caller already has it */
 export function createFleet(input: ScenarioInput, tables: Catalog, today: string, current?: Plan): Fleet {
@@ -124,3 +124,6 @@ export function identifyDesign(planned: Plan): string {
     scenario.basis
   ].join();
 }
+
+export const isInEveryRegion = ({management}: Plan): boolean =>
+  listRegionsAcrossEnvironments(management).every(({managementClusters}) => managementClusters);

@@ -15,7 +15,7 @@ import {
 import {scaleScenarioToClusterCount} from "../../../model/placement/placement.js";
 import {estimateSingleClusterRecoveryMinutes} from "../../../model/placement/recovery-time.js";
 import {meetsBlastRadius} from "../../failure/resilience.js";
-import {automaticPlacement, type Fleet, hasChosenPools, hasOnlyControlPlaneNodes} from "./settings.js";
+import {automaticPlacement, type Fleet, hasChosenPools, hasOnlyControlPlaneNodes, isInEveryRegion} from "./settings.js";
 
 /** The most consecutive starting counts to try. A longer range is thinned out evenly. */
 const MAX_COUNTS = 8;
@@ -68,7 +68,14 @@ export function listPlacements(reserves: readonly FailoverReserve[], fleet: Flee
       reserve === "none"
         ? [[{...automaticPlacement, ...perProvider, layout: "sharded", failoverReserve} as const]]
         : [];
-    return [...policies.map((policy) => listStartingCounts(policy, fleet)), ...sharded];
+
+    // Once the automatic layout reaches every region, the Regional layout has the same series.
+    const isRedundant = (policy: ScenarioInput) =>
+      policy.layout === "regional" && isInEveryRegion(fleet.planToday({...policy, layout: "auto"}));
+    return [
+      ...policies.filter((policy) => !isRedundant(policy)).map((policy) => listStartingCounts(policy, fleet)),
+      ...sharded
+    ];
   });
 }
 
