@@ -39,7 +39,7 @@ const toElement = (section: Section) =>
 const observe = memoize((element: Element) => waitForFirstPlanRender().then(() => observer.observe(element)));
 
 /** Resolves once one of the sections is visible, or `deadline` resolves. */
-export function whenVisible(sections: readonly Section[], deadline?: Promise<unknown>): Promise<void> {
+function whenVisible(sections: readonly Section[], deadline?: Promise<unknown>): Promise<void> {
   const elements = sections.map(toElement);
   for (const element of elements) observe(element);
 

@@ -34,11 +34,12 @@ function createWebWorkerRequestQueue(): WebWorkerRequestQueue {
 // The forecast never waits behind a simulation. Each worker compiles the model and fills its caches separately, so a
 // third worker helps only if it gets its own core.
 const hasSpareCores = navigator.hardwareConcurrency > 2;
+const forecast = createWebWorkerRequestQueue();
 const offers = createWebWorkerRequestQueue();
 
 export const workers = {
-  forecast: createWebWorkerRequestQueue(),
+  forecast,
   offers,
-  search: hasSpareCores ? createWebWorkerRequestQueue() : offers,
+  search: hasSpareCores ? createWebWorkerRequestQueue() : forecast, // A change cancels the search.
   simulation: hasSpareCores ? createWebWorkerRequestQueue() : offers
 } as const;

@@ -14,7 +14,7 @@ async function recordQueries(page: Page): Promise<void> {
     window.queries = [];
     const {postMessage} = Worker.prototype;
     Worker.prototype.postMessage = function (message) {
-      if (message.question) queries.push(message.question.type);
+      if (message.name) queries.push(message.name);
       postMessage.call(this, message);
     };
   }`;
@@ -34,7 +34,7 @@ describe("a section below the first screen", () => {
   test("is calculated only while it is in view, and is dimmed until then", async () => {
     const {page, problems} = await visit(FLEET, laptop);
     await revealSection(page, "layouts");
-    const tco = page.locator(".design-options .tco .chosen");
+    const tco = page.locator(".layouts .chosen [data-label$=TCO] b");
     const before = await tco.textContent();
     await page.evaluate(() => scrollTo(0, 0));
     await recordQueries(page);
@@ -42,12 +42,15 @@ describe("a section below the first screen", () => {
     await changeFleet(page, 400);
     const queries = await takeQueries(page);
     expect(queries).toContain("forecast");
-    expect(queries.filter((type) => ["designs", "options", "canary", "overview"].includes(type))).toEqual([]);
-    expect(await page.locator("[aria-busy=true] .design-options, .savings[aria-busy=true]").count()).toBe(2);
+    expect(queries.indexOf("budget")).toBeGreaterThan(queries.indexOf("tiers"));
+    expect(queries.filter((type) => ["layouts", "rankedLayouts", "canary", "details"].includes(type))).toEqual([]);
+    expect(await tco.locator("..").getAttribute("aria-busy")).toBe("true");
 
     await revealSection(page, "layouts");
-    // The options reuse the search of the savings, so they must follow it.
-    expect((await takeQueries(page)).filter((type) => /designs|options/.test(type))).toEqual(["designs", "options"]);
+    expect((await takeQueries(page)).filter((type) => /layouts|savings/i.test(type))).toEqual([
+      "layouts",
+      "rankedLayouts"
+    ]);
     expect(await tco.textContent()).not.toBe(before);
     expect(await page.locator("#layouts [aria-busy=true]").count()).toBe(0);
     expect(problems).toEqual([]);
@@ -56,7 +59,7 @@ describe("a section below the first screen", () => {
 
 describe("printing", () => {
   test.each([
-    ["", ".design-options, .utilization, .risks", 3, (page: Page) => chooseFromFileMenu(page, "Print or save as PDF")],
+    ["", ".layouts, .utilization, .risks", 3, (page: Page) => chooseFromFileMenu(page, "Print or save as PDF")],
     ["pages/cost", "#books table", 2, (page: Page) => page.keyboard.press("Control+p")]
   ])("waits for the sections of /%s that were never in view", async (path, selector, count, print) => {
     const {page, problems} = await visit(path + FLEET, laptop);
@@ -80,7 +83,7 @@ describe("printing", () => {
 
     await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
     expect(await page.locator(".incomplete-printout").textContent()).toContain("This printout is incomplete");
-    await page.locator(".design-options").waitFor();
+    await page.locator(".layouts").waitFor();
   });
 });
 
@@ -115,6 +118,34 @@ describe("a much cheaper design", () => {
 
     await offer.getByRole("button").click();
     await expect.poll(() => page.locator(".design-offer").count()).toBe(0);
+    expect(problems).toEqual([]);
+  });
+});
+
+describe("a collapsed section", () => {
+  test("is calculated when it is opened", async () => {
+    const {page} = await visit(`pages/layouts${FLEET}`, {viewport: {width: 1280, height: 3_000}, folded: true});
+    await recordQueries(page);
+    await changeFleet(page, 90);
+    const takeOptional = async () => (await takeQueries(page)).filter((name) => /savings|questions/.test(name));
+    expect(await takeOptional()).toEqual([]);
+
+    await page.getByRole("heading", {name: "Ways to save"}).click();
+    await page.locator(".ways-to-save").waitFor();
+    expect(await takeOptional()).toEqual(["savings"]);
+  });
+});
+
+describe("opening a different plan", () => {
+  test.each(["", FLEET])("blanks the figures of /%s until the new ones arrive", async (query) => {
+    const {page, problems} = await visit(query, laptop);
+    await waitForCurrentResults(page);
+    const figures = page.locator(".key-figures");
+    const [budget] = /P90 budget: \$[\d,]+/.exec((await figures.textContent()) ?? "") ?? [""];
+
+    await page.evaluate("void (Worker.prototype.postMessage = () => {})");
+    await page.getByRole("button", {name: "Small", exact: true}).click();
+    await expect.poll(() => figures.textContent()).not.toContain(budget);
     expect(problems).toEqual([]);
   });
 });

@@ -1,6 +1,6 @@
 import type {Locator} from "playwright-core";
 import {describe, expect, test} from "vitest";
-import {enter, goTo, readHeadline, visit} from "./browser.js";
+import {downloadText, enter, goTo, readHeadline, visit} from "./browser.js";
 import {waitForPageLoad} from "./page-load.js";
 import {revealAllSections, revealSection, waitForCurrentResults, waitUntilStable} from "./rendering.js";
 
@@ -13,14 +13,45 @@ describe("the Layouts page", () => {
     await waitUntilStable(page);
 
     const sections = await page.locator("main > section[id]").evaluateAll((all) => all.map(({id}) => id));
-    expect(sections).toEqual(["requirements", "options", "designs", "savings", "layouts", "failures", "questions"]);
+    expect(sections).toEqual(["requirements", "layouts", "failures"]);
     expect(await page.locator("#question-remote").isVisible(), "a fleet in one region").toBe(false);
     expect(await page.locator("#question-outage").count(), "a second RTO field").toBe(0);
     expect(await page.locator("main").textContent()).not.toMatch(/\$|€[\d,]+\.\d/);
 
     const rto = await page.locator("#failures td[data-label=RTO] .number").first().textContent();
-    expect(await page.locator(".layouts .chosen").textContent()).toContain(`RTO about ${rto}`);
+    expect(await page.locator(".layouts .chosen").textContent()).toContain(`in ${rto}`);
     expect(await page.locator("#requirements").textContent()).toContain(`${rto} today`);
+    expect(problems).toEqual([]);
+  });
+
+  test("follows the slider without a worker, and dims the TCO until it is current", async () => {
+    const {page} = await visit(`pages/layouts?${twoRegions}`, {folded: true});
+    await waitForCurrentResults(page);
+    const row = page.locator("[data-layout=failover]");
+    const readMonthly = () => row.locator("[data-label='Monthly today']").textContent();
+    const before = await readMonthly();
+
+    await page.evaluate("void (Worker.prototype.postMessage = () => {})");
+    await page.getByRole("slider").first().press("End");
+    await expect.poll(readMonthly).not.toBe(before);
+    expect(await row.locator("[data-label$=TCO] > div").getAttribute("aria-busy")).toBe("true");
+  });
+
+  test("adds other counts on request, and exports the rows on screen", async () => {
+    const {page, problems} = await visit(`pages/layouts?${twoRegions}`, {folded: true});
+    await waitForCurrentResults(page);
+    const cells = page.locator(".layouts [data-label$=TCO] b");
+    const count = await cells.count();
+
+    await page.getByRole("checkbox", {name: "Show other counts"}).check();
+    await expect.poll(() => cells.count()).toBeGreaterThan(count);
+
+    const csv = await downloadText(page, "Export layouts (CSV)");
+    const svg = await downloadText(page, "Download SVG");
+    for (const tco of await cells.allTextContents()) {
+      expect(csv).toContain(`,${tco.replace(/\D/g, "")},`);
+      expect(svg).toContain(`>${tco}<`);
+    }
     expect(problems).toEqual([]);
   });
 
@@ -31,14 +62,11 @@ describe("the Layouts page", () => {
       await waitForPageLoad(page);
     };
     await revealSection(page, "layouts");
-    await page.getByRole("button", {name: "Use layout: Regional"}).click();
-    await expect.poll(() => readHeadline(page)).toMatch(/^Regional layout: 2 management clusters/);
+    await page.getByRole("button", {name: "Use Regional:"}).click();
+    await expect.poll(() => readHeadline(page)).toMatch(/This plan has 2 management clusters/);
 
     await openPage("Decision memo");
-    await page
-      .getByText(/^[A-D]: This plan$/)
-      .first()
-      .waitFor({timeout: 60_000});
+    await page.locator(".layouts .chosen[data-layout=spread]").waitFor({timeout: 60_000});
     await page.getByRole("textbox", {name: "Rationale"}).fill("Smaller blast radius");
     await page.keyboard.press("Tab");
 
@@ -51,7 +79,8 @@ describe("the Layouts page", () => {
 });
 
 describe("requirements on the Layouts page", () => {
-  const readTco = async (row: Locator) => /\$[\d,]*\d/.exec((await row.locator("td").first().textContent()) ?? "")?.[0];
+  const readTco = async (row: Locator) =>
+    /\$[\d,]*\d/.exec((await row.locator("[data-label$=TCO]").textContent()) ?? "")?.[0];
 
   test("one click applies the recommended design at the TCO shown, and Undo reverts it", async () => {
     const {page, problems} = await visit("pages/layouts?clusters=900&regions=us,eu", {folded: true});
@@ -63,7 +92,7 @@ describe("requirements on the Layouts page", () => {
     await waitForCurrentResults(page);
     expect(await page.locator("#requirements").textContent()).toContain("Misses the RTO of 59 min");
 
-    const recommended = page.locator(".ranking .chosen");
+    const recommended = page.locator(".layouts tr", {hasText: "Recommended"});
     const tco = await readTco(recommended);
     await recommended.getByRole("button").click();
     await expect.poll(() => readHeadline(page), {timeout: 90_000}).toMatch(/^This plan meets your requirements/);
@@ -83,6 +112,7 @@ describe("requirements on the Layouts page", () => {
     expect(await page.locator(".budget-limit").first().textContent()).toMatch(/^Budget covers \d+$/);
     expect(await page.locator(".budget-mark").first().isVisible()).toBe(true);
 
+    await page.getByRole("link", {name: "Ways to save"}).click();
     await page.getByRole("checkbox", {name: "Use Arm instances"}).check();
     await waitForCurrentResults(page);
     const combined = page.locator(".combined-savings");

@@ -59,24 +59,28 @@ describe("scenario comparison in the decision memo", () => {
   });
 });
 
-describe("the ready-made options", () => {
+describe("the layouts", () => {
   const eks =
     "clusters=180&regions=region-1,region-2,region-3&controlPlaneMachines=0&workersIn=managed-pools&provider=aws&managedControlPlane=true&basis=demand&v=12";
-  const names = ["A: Lowest cost", "B: Recommended", "C: Survives a region"];
 
   test("keep their names and prices when one is selected and the link is reopened", async () => {
     const {page, problems} = await visit(`pages/memo?${eks}`);
-    await expect.poll(() => optionNames(page), slow).toEqual(names);
+    await waitUntilStable(page);
     expect(await page.locator("#excluded").textContent()).toContain("$13,140/month");
-    const readTcos = async () => (await readRowCells(page, "3-year TCO")).map((cell) => cell.split(" ")[0]);
+    const readTcos = async () => (await page.locator(".layouts [data-label$=TCO] b").allTextContents()).slice(0, 3);
     const tcos = await readTcos();
+    const added = await page.locator("[data-layout=failover] [data-label$=TCO] small").textContent();
+    expect(await page.locator(".memo-summary").textContent()).toContain(`${added} in 3-year TCO`);
+    for (const file of ["Memo (CSV)", "Detailed comparison (CSV)"])
+      expect(await downloadText(page, file)).toContain("Regional with failover");
 
-    await page.getByRole("button", {name: "Select option C"}).click();
-    await page.getByText("Option C is selected").waitFor(slow);
+    await page.getByRole("button", {name: "Add failover"}).click();
+    await page.locator(".chosen[data-layout=failover]").waitFor(slow);
     await waitUntilStable(page);
     await page.reload();
-    await page.getByText("Option C is selected").waitFor(slow);
-    expect([await optionNames(page), await readTcos()]).toEqual([names, tcos]);
+    await waitUntilStable(page);
+
+    expect(await readTcos()).toEqual(tcos);
     expect(await page.locator(".key-figures").textContent()).toContain(tcos[2]);
     expect(problems).toEqual([]);
   }, 120_000);
@@ -128,14 +132,14 @@ describe("printing", () => {
     expect(await page.locator("button:not(.number), input, select, textarea").filter({visible: true}).count()).toBe(0);
   });
 
-  test.each(["", `?${rancher}`])(
+  test.each(["", `?${rancher}`, "?clusters=1200&regions=us:0.5,eu:0.3,apac:0.2&provider=aws"])(
     "everything before the appendix fits on the first sheet of memo%s",
     async (query) => {
       const {page} = await visit(`pages/memo${query}`);
       await page
         .getByRole("textbox", {name: "Rationale"})
         .fill("We accept the failover risk until the next expansion.");
-      await page.getByText("is selected").waitFor({timeout: 90_000});
+      await page.getByText("Recommended").waitFor({timeout: 90_000});
       await waitUntilStable(page);
       expect(await page.locator("#risks li").count()).toBe(3);
 

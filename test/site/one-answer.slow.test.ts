@@ -12,7 +12,7 @@ const plans = {
   server: `${fleet}&centraliseMetrics=true&hosts=new`
 };
 
-const CURRENT_LAYOUT = 'table:has-text("If a region fails") tr.chosen';
+const CURRENT_LAYOUT = ".layouts .chosen [data-label$=TCO] b";
 
 /** Returns the first group of a pattern, with month names shortened to three letters. */
 function read(text: string, pattern: RegExp): string {
@@ -40,7 +40,7 @@ test.each(Object.entries(plans))("the %s plan has one capacity, runway, next ord
     ".key-figures",
     ".utilization tbody tr",
     "ol.do",
-    ".design-options .tco .chosen",
+    CURRENT_LAYOUT,
     "h1"
   );
   const [bomHeading = "", pools = ""] = await readPage("pages/bill", "h1", ".pool-table");

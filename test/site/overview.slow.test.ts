@@ -76,8 +76,9 @@ describe("the Overview page", () => {
   test("lowers the TCO by the stated amount when a lower-cost option is selected", async () => {
     const {page, problems} = await visit("?clusters=15&provider=hetzner");
     await revealSection(page, "layouts");
-    const [saving] = /−\$[\d,]+/.exec(await textOf(page, ".savings span:has-text('Compact')")) ?? ["a saving"];
-    await page.locator(".savings").getByRole("button", {name: "Compact topology"}).click();
+    const [saving] = /−\$[\d,]+/.exec(await textOf(page, ".ways-to-save li:has-text('Compact')")) ?? ["a saving"];
+    await page.getByRole("checkbox", {name: "Compact topology"}).check();
+    await page.getByRole("button", {name: "Apply 1 saving"}).click();
     await expect.poll(() => keyFigure(page, "3-year TCO"), {timeout: 10_000}).toContain(saving);
     expect(problems).toEqual([]);
   });
@@ -119,7 +120,7 @@ describe("the Overview page", () => {
     expect(sum(await column("Upfront"))).toBeGreaterThan(0);
     expectRoundedSum(await column("Upfront"), amount(await keyFigure(page, "Upfront")));
     expectRoundedSum(await column("Monthly"), amount(await keyFigure(page, "Monthly")));
-    expect(await textOf(page, ".design-options .tco .chosen")).toContain(await keyFigure(page, "TCO"));
+    expect(await textOf(page, ".layouts .chosen [data-label$=TCO] b")).toContain(await keyFigure(page, "TCO"));
     expect(await page.locator("#observablehq-main").textContent()).not.toContain("$");
 
     // Figures lead to their sources.

@@ -49,7 +49,7 @@ export async function forecastCostPerCommitmentTerm(
   const options = availableTerms.map(async (commitment) => {
     const forecast = await (commitment === (input.commitment ?? "on-demand")
       ? ask("cost", input)
-      : ask("cost", {...input, commitment}, {channel: commitment, worker: "offers"}));
+      : ask("cost", {...input, commitment}, {channel: commitment}));
     return forecast ? [{...forecast, commitment}] : [];
   });
   return (await Promise.all(options)).flat();
@@ -71,9 +71,7 @@ export async function forecastCostPerProvider(tables: Catalog, input: ScenarioIn
 
   const requests = listHostingChoices(input, books, tables).map(async (choice, index) => {
     const isCurrent = !Object.keys(choice.changes).length;
-    // Both workers are idle by now, and a price book's rows share their sizing.
-    const worker = isCurrent || books.findIndex(({id}) => id === choice.book) % 2 ? "forecast" : "offers";
-    const cost = await ask("hosting", {...input, ...choice.changes}, {channel: String(index), worker});
+    const cost = await ask("hosting", {...input, ...choice.changes}, {channel: String(index)});
     return cost ? [{...choice, ...cost, isCurrent}] : [];
   });
   const rows = (await Promise.all(requests)).flat();

@@ -5,7 +5,6 @@ import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {dropIfOutdated, getScenarioStore} from "../page-scenario.js";
 import {watchSections} from "../sections.js";
 import {type Results, recomputeOnScenarioChange, waitForFirstPlanRender} from "../state/live-plan.js";
-import {workers} from "../workers.js";
 import {type AskOptions, ask, cancelSearches} from "./ask.js";
 
 interface WatchOptions<Name extends QueryName> extends Pick<AskOptions<Name>, "args"> {
@@ -24,7 +23,6 @@ export function watchQuery<Name extends QueryName>(
   const request = async (input: ScenarioInput): Promise<QueryResult<Name>> => {
     if (isLast) {
       await waitForFirstPlanRender();
-      await Promise.all(Object.values(workers).map((queue) => queue.whenIdle()));
       await dropIfOutdated(input);
     }
     return await ask(name, input, options);

@@ -30,7 +30,6 @@ export class WebWorkerRequestQueue {
   readonly #start: () => Worker;
   readonly #waiting = new Map<string, Job>();
   readonly #answers: ResultCache;
-  readonly #idleListeners: (() => void)[] = [];
   #worker: Worker | undefined;
   #running: Job | undefined;
   #abandonTimer: NodeJS.Timeout | undefined;
@@ -76,14 +75,6 @@ export class WebWorkerRequestQueue {
     this.#worker?.postMessage({cancel: true});
   }
 
-  /** Resolves once no request is running or waiting. */
-  whenIdle(): Promise<void> {
-    return new Promise((resolve) => {
-      this.#idleListeners.push(resolve);
-      this.#runNext();
-    });
-  }
-
   /** Starts the Web Worker ahead of the first request. */
   preload(): void {
     this.#worker ??= this.#startWorker();
@@ -92,10 +83,7 @@ export class WebWorkerRequestQueue {
   #runNext(): void {
     if (this.#running) return;
     const [job] = [...this.#waiting.values()].sort((a, b) => a.rank - b.rank);
-    if (!job) {
-      for (const resolve of this.#idleListeners.splice(0)) resolve();
-      return;
-    }
+    if (!job) return;
 
     this.#waiting.delete(job.channel);
 

@@ -10,7 +10,7 @@ import type {WorkloadClusterQuery} from "./ranges.js";
 export interface Query {
   /** Queries on one worker share its caches. Only those on the "simulation" worker get the uncertainty settings. */
   readonly worker: "forecast" | "offers" | "search" | "simulation";
-  /** Whether a page waits for its other queries before it sends this one. */
+  /** Whether a page sends the query only after it has rendered, so that the others are queued first. */
   readonly isLast?: true;
   readonly run: (context: Context, ...args: never[]) => Promise<unknown>;
 }

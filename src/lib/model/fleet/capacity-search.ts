@@ -120,6 +120,8 @@ interface UtilizationSample {
 
 const EMPTY_FLEET: UtilizationSample = {clusters: 0, utilization: new Map()};
 
+const isFull = ({utilization}: UtilizationSample): boolean => [...(utilization?.values() ?? [])].includes(1);
+
 function exceedsCapacity(utilization: UtilizationByResourceId | undefined): boolean {
   return !utilization || ![...utilization.values()].every(isWithinUsableCapacity);
 }
@@ -146,7 +148,10 @@ export function findCapacityByInterpolation(
     }
 
     const bounds = {fits: largestFitting.clusters, exceeds: smallestExceeding?.clusters};
-    if (isResolved(bounds) || interpolations === MAX_INTERPOLATIONS)
+    // A pool whose nodes are all in use stays at exactly 100%, where a line advances by only one cluster per step.
+    const isStalled =
+      smallestExceeding && sample === largestFitting && sample.clusters === previousFitting.clusters + 1;
+    if (isResolved(bounds) || (isStalled && isFull(sample)) || interpolations === MAX_INTERPOLATIONS)
       return findCapacityByBisection((clusters) => exceedsCapacity(utilizationAt(clusters)), bounds);
 
     const estimate = smallestExceeding
