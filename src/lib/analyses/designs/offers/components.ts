@@ -4,7 +4,6 @@ import {formatMessage} from "../../../inputs/catalog/messages.js";
 import {priceBookLabels} from "../../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../../inputs/scenario/fields.js";
-import {getBomTier} from "../../../inputs/tiers/registry.js";
 import {plan} from "../../../model/plan/plan.js";
 import {type DisabledOptionalBomTier, describeHardwareChange, diffPlans} from "../../../notices/tiers.js";
 import {buildBom, getBomTierName} from "../../bom/bom.js";
@@ -32,11 +31,10 @@ export function offerBomTiers(input: ScenarioInput, catalog: Catalog, today: str
   });
 }
 
-/** Returns the price of a tier's switch for a report. A tier that follows another is part of that tier's price. */
+/** Returns the price of a tier's switch for a report. The metrics bucket is part of the price of Thanos. */
 export function describeTierPrice({id, input}: DisabledOptionalBomTier, {growth, catalog}: GrowthForecast): string {
-  const control = getBomTier(id).switch;
-  return control.kind === "follows"
-    ? formatMessage(catalog, "added-with", {tier: control.tier.name})
+  return id === "object-storage"
+    ? formatMessage(catalog, "added-with", {tier: getBomTierName("thanos")})
     : priceOffer(growth.scenario, input, catalog, growth.today).price;
 }
 
