@@ -252,15 +252,18 @@ function rankCandidates(
 ): RankedDesign[] {
   const getKey = ({design: {name, tco, failoverReserve, misses, tradeOff}}: Candidate) =>
     [name, tco, failoverReserve, misses.length, tradeOff].join();
-  const distinct = groups(candidates, getKey).flatMap(([, [first]]) =>
-    first && (first === current || !first.design.fault) ? first : []
-  );
+  const distinct = groups(
+    sort(candidates, ({changes}) => Object.keys(changes).length),
+    getKey
+  ).flatMap(([, [first]]) => (first && (first === current || !first.design.fault) ? first : []));
 
   // The current design wins a tie, so that a negligible saving never replaces it.
   const tieFactor = 1 - getModelParameterRow(catalog, "costs-alike").value / 100;
   const getTco = (candidate: Candidate) => candidate.design.tco * (candidate === current ? tieFactor : 1);
-  const ranked = distinct.sort((a, b) =>
-    compareDesigns({...a.design, tco: getTco(a)}, {...b.design, tco: getTco(b)}, scenario)
+  const ranked = distinct.sort(
+    (a, b) =>
+      compareDesigns({...a.design, tco: getTco(a)}, {...b.design, tco: getTco(b)}, scenario) ||
+      a.design.managementClusters - b.design.managementClusters
   );
   const qualifying = ranked.filter(({design}) => qualifies(design));
   const lowestCost = least(qualifying, (candidate) => Math.round(getTco(candidate)));

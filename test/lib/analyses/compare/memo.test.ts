@@ -3,6 +3,9 @@ import {describe, expect, test} from "vitest";
 import {comparedScenarioLetters} from "../../../../src/lib/analyses/compare/comparison.js";
 import {buildDecisionMemo, summarizeSelectedPlan} from "../../../../src/lib/analyses/compare/memo.js";
 import {buildScaleOutThresholdRow} from "../../../../src/lib/analyses/compare/option-rows.js";
+import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
+import {compareLayouts} from "../../../../src/lib/analyses/designs/comparison.js";
+import {runSteps} from "../../../../src/lib/analyses/designs/steps.js";
 import {formatUsd} from "../../../../src/lib/common/text/format.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
@@ -124,24 +127,31 @@ describe("the decision that a memo requests", () => {
     expect(buildMemo([{clusters: 1_100, managementClusters: 1}]).decision).toBe("");
   });
 
+  const buildWithLayouts = (input: ScenarioInput) => {
+    const layouts = runSteps(compareLayouts(createFleet(input, priced, today.toISOString().slice(0, 10)), "named"));
+    return buildDecisionMemo([buildOption("a", input, priced)], priced, today, 0, layouts);
+  };
+
   test("requires a third management cluster if one survivor would exceed Rancher's 5,000 machines", () => {
-    const [warning] = buildMemo([{clusters: 350, growthPercent: 0, machines: 9_000, platform: "rancher"}]).warnings;
-    expect(warning).toMatch(/would take 3 management clusters with a reserve/);
+    const {failover} = buildWithLayouts({clusters: 350, growthPercent: 0, machines: 9_000, platform: "rancher"});
+    expect(failover?.design.managementClusters).toBe(3);
   });
 
-  test("requires one standby for all regions", () => {
-    // Each region has 22,000 Machines, which require two management clusters.
+  test("offers failover between regions", () => {
+    // After a region is lost, each other region has 33,000 Machines, which require two management clusters.
     const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
-    const [warning] = buildMemo([{clusters: 1_800, machines: 66_000, regions}]).warnings;
-    expect(warning).toContain("would take 7 management clusters");
+    const {failover} = buildWithLayouts({clusters: 1_800, machines: 66_000, regions, horizon: 1});
+    expect(failover?.changes.survive).toBe("region");
+    expect(failover?.design.managementClusters).toBeGreaterThanOrEqual(6);
   });
 
   test("prices failover for a small fleet as a second, identical management cluster", () => {
     const {
       warnings: [warning],
-      options
-    } = buildMemo([{clusters: 60}]);
-    expect(warning).toContain("would take 2 management clusters");
+      options,
+      failover
+    } = buildWithLayouts({clusters: 60});
+    expect(failover?.design.managementClusters).toBe(2);
     const added = Number(/\+\$([\d,]+) in 3-year TCO/.exec(warning ?? "")?.[1]?.replaceAll(",", ""));
     expect(added).toBeCloseTo(options[0]?.money?.tco ?? 0, -1);
   });

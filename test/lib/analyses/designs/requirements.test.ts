@@ -128,7 +128,7 @@ describe("the RTO", () => {
   );
 
   test("is missed from the first month whose recovery takes longer", () => {
-    const input = {...bank, managementClusters: 4};
+    const input = {...bank, managementClusters: 4, leadMonths: 0};
     const {months} = forecastGrowth(input, onprem, TODAY);
     const rtoMinutes = Math.ceil(findSlowestRecovery(months[12]?.plan as Plan, onprem).minutes);
     const first = months.findIndex((month) => findSlowestRecovery(month.plan, onprem).minutes > rtoMinutes);
@@ -139,7 +139,12 @@ describe("the RTO", () => {
   });
 
   test("leads the memo if it is missed, and no approval is requested", () => {
-    const option = {letter: "a", name: "", plan: plan({...bank, rtoMinutes: 59}, onprem), catalog: onprem};
+    const option = {
+      letter: "a",
+      name: "",
+      plan: plan({...bank, rtoMinutes: 59, leadMonths: 0}, onprem),
+      catalog: onprem
+    };
     const {warnings, decision} = buildDecisionMemo([option], onprem, new Date(TODAY));
     expect(warnings[0]).toMatch(/^Misses the RTO of 59 min by \d+ min/);
     expect(decision).toBe("");
