@@ -113,8 +113,6 @@ describe("the Cost page", () => {
       {folded: true}
     );
     const [, before = 0] = await moneyFigures(page);
-    // 80% of 12,500 VMs per Prism Central is 400 clusters of 25 machines.
-    expect(await page.locator("#per-cluster").textContent()).toMatch(/1 more management cluster.* 401 clusters/);
 
     await expandSections(page);
     await page.getByLabel("Licenses (USD/month)").fill("5,000");

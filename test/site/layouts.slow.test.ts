@@ -112,7 +112,7 @@ describe("requirements on the Layouts page", () => {
     expect(await page.locator(".budget-limit").first().textContent()).toMatch(/^Budget covers \d+$/);
     expect(await page.locator(".budget-mark").first().isVisible()).toBe(true);
 
-    await page.getByRole("link", {name: "Ways to save"}).click();
+    await page.getByRole("heading", {name: "Ways to save"}).click();
     await page.getByRole("checkbox", {name: "Use Arm instances"}).check();
     await waitForCurrentResults(page);
     const combined = page.locator(".combined-savings");

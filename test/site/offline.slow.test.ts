@@ -82,7 +82,7 @@ describe("recovery without a reload", () => {
       .toBe(0);
   });
 
-  test.each([/draws-worker/, /\/service[.-]/, /\/components\.[^/]+\.js/])(
+  test.each([/draws-worker/, /\/service[.-]/, /\/designs\.[^/]+\.js/])(
     "restarts a worker that could not load %s",
     async (file) => {
       const {page} = await visit("?clusters=15&provider=hetzner");

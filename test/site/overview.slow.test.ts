@@ -166,7 +166,7 @@ describe("the Overview page", () => {
       const gate = new Promise((resolve) => (window.releaseBaseline = resolve));
       const {postMessage} = Worker.prototype;
       Worker.prototype.postMessage = async function (message) {
-        if (message.setting?.input.clusters === 111) await gate;
+        if (message.input?.clusters === 111) await gate;
         postMessage.call(this, message);
       };`);
     await page.reload();

@@ -1,6 +1,5 @@
 // Plans many fleet sizes in two workers, and remembers the results for as long as the other settings stay the same.
 
-import type {MonthlyManagementPlaneSize} from "../../lib/analyses/growth/growth-path.js";
 import {
   type ScaleMapFleetSize,
   type ScaleMapPlanSummary,
@@ -79,8 +78,3 @@ export function getPlanSummaryCache({input, catalog}: PlanRenderContext): PlanSu
 const getCachesOfCatalog = memoize((_catalog: Catalog) =>
   memoizeByValue((settings: ScenarioInput) => new PlanSummaryCacheByFleetSize(settings), REMEMBERED_SETTINGS)
 );
-
-/** Requests the fleet and the management clusters in each month of the forecast from a Web Worker. */
-export function computeMonthlySizingSummaries(input: ScenarioInput): Promise<MonthlyManagementPlaneSize[]> {
-  return ask("path", input);
-}

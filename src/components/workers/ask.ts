@@ -10,6 +10,7 @@ import {
 } from "../../lib/analyses/queries/table.js";
 import {type ScenarioInput, scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import {resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
+import {readQuery} from "../state/address.js";
 import {readSavedPriceBook} from "../state/storage.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {workers} from "../workers.js";
@@ -42,7 +43,7 @@ export function cancelSearches(): void {
 
 /** Returns the parameters of the page's URL that configure simulations. */
 function readUncertaintyParameters(): string {
-  const parameters = location.search.slice(1).split("&");
+  const parameters = readQuery().slice(1).split("&");
   return parameters.filter((parameter) => parameter.startsWith("u.")).join("&");
 }
 

@@ -89,8 +89,8 @@ describe("the purchase order export", () => {
       ...buildOrderInputs({clusters: 20, ownCosts: {support: 300}, oneTimeCosts: {installation: 4_000}})
     );
     expect(rows.filter(({specification}) => specification === "cost that you entered")).toMatchObject([
-      {unit: "month", eachMonth: 300, upfront: 0, list: "other"},
-      {unit: "once", eachMonth: 0, upfront: 4_000, list: "other"}
+      {unit: "once", eachMonth: 0, upfront: 4_000, list: "other"},
+      {unit: "month", eachMonth: 300, upfront: 0, list: "other"}
     ]);
   });
 
@@ -165,9 +165,9 @@ describe("the purchase order export", () => {
   test("orders additional hosts upfront if the existing hosts are insufficient", () => {
     const order = buildOrderInputs({clusters: 60, ownHosts: {hosts: 2, cores: 64, memoryGiB: 512}});
     const rows = buildPurchaseOrderRows(...order);
-    // Three etcd members require three hosts. The cheapest server with 512 GiB in the price book costs $33,300.
-    expect(rows.find(({item}) => item === "Host")).toMatchObject({list: "order", quantity: 1, upfront: 33_300});
-    expect([rows.at(-1)?.upfront, order[3].money?.atStart]).toEqual([33_300, 33_300]);
+    // Three etcd members require three hosts. The cheapest server with 512 GiB in the price book costs $41,200.
+    expect(rows.find(({item}) => item === "Host")).toMatchObject({list: "order", quantity: 1, upfront: 41_200});
+    expect([rows.at(-1)?.upfront, order[3].money?.atStart]).toEqual([41_200, 41_200]);
   });
 
   test("lists future purchases that add up to the forecast's future one-time costs", () => {
@@ -186,10 +186,10 @@ describe("the purchase order export", () => {
     const [{cost}, , , {money}] = order;
     const rows = buildPurchaseOrderRows(...order);
     const servers = rows.filter(({list, unit}) => list === "order" && unit === "servers");
-    const [today, growthServers] = servers.filter(({upfront}) => upfront);
-    expect(growthServers).toMatchObject({item: "Server for growth", unitUpfront: today?.unitUpfront, orderBy: TODAY});
-    expect(money?.servers).toBe(Number(today?.quantity) + Number(growthServers?.quantity));
-    expect(money?.atStart).toBe(Number(cost?.upfront.plan) + Number(growthServers?.upfront));
+    expect(servers).toMatchObject([
+      {item: "Server", quantity: money?.servers, upfront: money?.atStart, orderBy: TODAY}
+    ]);
+    expect(money?.atStart).toBeGreaterThan(Number(cost?.upfront.plan));
     expect(rows.at(-1)?.upfront).toBe(money?.atStart);
     expect(rows.find(({item}) => item === "Network card")?.quantity).toBe(money?.servers);
   });

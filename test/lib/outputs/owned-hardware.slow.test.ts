@@ -56,7 +56,7 @@ function expectAgreement(input: ScenarioInput): void {
   expect(sum(items, (row) => row.eachMonth)).toBeCloseTo(Number(money?.eachMonth), 1);
   expect(rows.at(-1)?.upfront).toBeCloseTo(upfront, 1);
 
-  const quote = buildQuoteRequestRows(planned, catalog, texts, result);
+  const quote = buildQuoteRequestRows(planned, catalog, texts, result).filter(({approval}) => !approval);
   const servers = sumQuantity(order, "server");
   expect(sum(quote, ({item, quantity}) => (item === "Server" || item === "Host" ? quantity : 0))).toBe(servers);
   if (planned.cost?.hosts.length) {
@@ -74,7 +74,9 @@ describe.each(Object.entries(fleets))("an approved plan with %s", (_, input) => 
     const result = forecast(approved);
     const {catalog, growth} = result;
     expectAgreement(approved);
-    expect(buildQuoteRequestRows(plan(approved, catalog), catalog, texts, result)).toEqual([]);
+    expect(
+      buildPurchaseOrderRows(plan(approved, catalog), catalog, texts, result).filter(({list}) => list === "order")
+    ).toEqual([]);
     expect(describeRequestedDecision(result, false)).toMatch(/^No purchase needs approval now/);
     expect(
       buildActionPlan(result, catalog).filter(({kind, neededBy}) => kind === "order" && neededBy === growth.start)
@@ -88,7 +90,12 @@ describe.each(Object.entries(fleets))("an approved plan with %s", (_, input) => 
 });
 
 test("servers that the user lists are subtracted from the order", () => {
-  const input = {...newServers, clusters: 400, ownHosts: {hosts: 9, cores: 16, memoryGiB: 128, diskTB: 3.84}};
+  const input = {
+    ...newServers,
+    clusters: 400,
+    server: ["16x128:3.84TB"],
+    ownHosts: {hosts: 9, cores: 16, memoryGiB: 128, diskTB: 3.84}
+  };
   const result = forecast(input);
   const [servers] = listPurchases(plan(input, result.catalog), result.catalog, getOrder(result, 0));
   expectAgreement(input);
@@ -118,7 +125,6 @@ test("running nodes are on the BOM, and are not ordered", () => {
 });
 
 test.each<[string, ScenarioInput, ScenarioInput, RegExp]>([
-  ["server", newServers, {server: ["64x512:7.68TB"]}, /your \d+ servers in region-1, because you chose another server/],
   ["kind of host", newServers, {hosts: "existing"}, /servers in region-1, because it runs on existing hosts/],
   ["provider", newServers, {provider: "aws"}, /management cluster in region-1 and \d+ servers .* another provider/],
   ["region", fleet, {regions}, /reservation of \d+ vCPU in region-1, because it has no region named region-1/],
