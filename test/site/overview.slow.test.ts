@@ -133,7 +133,9 @@ describe("the Overview page", () => {
   });
 
   test("updates the BOM live during a slider drag if it is in view, and otherwise afterward", async () => {
-    const {page, problems} = await visit("?clusters=300", {viewport: {width: 1440, height: 600}});
+    const {page, problems} = await visit("?clusters=300&centraliseMetrics=true", {
+      viewport: {width: 1440, height: 600}
+    });
     await waitForCurrentResults(page);
     const total = '[data-explain="cost.eachMonth.plan"]';
     const dragAndCompareTotals = () =>
@@ -179,7 +181,7 @@ describe("the Overview page", () => {
   });
 
   test("keeps keyboard focus when toggling a BOM tier or the sizing method redraws the diagram", async () => {
-    const {page, problems} = await visit("?clusters=60&centraliseMetrics=true");
+    const {page, problems} = await visit("");
     const thanos = page.getByRole("switch", {name: "Thanos"});
     const before = amount(await keyFigure(page, "Monthly"));
     await thanos.press("Space");

@@ -24,6 +24,7 @@ import type {Offer} from "../../lib/analyses/designs/offers/offer.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {formatCount, formatNumber, formatPercent} from "../../lib/common/text/format.js";
+import {insertNonBreakingCharacters} from "../../lib/common/text/unbroken.js";
 import {GLOBAL_REGION} from "../../lib/inputs/scenario/parse.js";
 import {offersGuideSizing} from "../../lib/inputs/scenario/platform.js";
 import {poolRoles} from "../../lib/inputs/scenario/pool-choices.js";
@@ -365,7 +366,11 @@ function renderPriceNote(tier: BomTierId, {live, bom, offers}: Diagram): HTMLEle
   const price = offer && [offer.price, offer.note].filter(Boolean).join(", ");
   const poolLabel = tier === "etcd" ? "Isolates disk I/O and node failures" : "Optional dedicated nodes";
   const label = clusterTiers.includes(tier) ? poolLabel : "Optional";
-  const note = el("small", "", price ? `${label}: ${convertDollarAmountsInText(price, bom.currency)}` : label);
+  const note = el(
+    "small",
+    "",
+    price ? `${label}: ${insertNonBreakingCharacters(convertDollarAmountsInText(price, bom.currency))}` : label
+  );
   return dimElementWhenStale(note, offers?.input === live.input);
 }
 

@@ -2,7 +2,7 @@
 
 import {least, sum} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
-import {lowerFirst} from "../../common/text/format.js";
+import {lowerFirst, upperFirst} from "../../common/text/format.js";
 import type {MessageParams} from "../../common/text/message-template.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
@@ -131,12 +131,13 @@ function priceLayout(layout: Layout, {input, scenario, catalog, today, planToday
 
   const {survive = scenario.survive} = layout.changes;
   const keepsRequirement = ["none", survive, survive === "region" && "management-cluster"].includes(scenario.survive);
+  const moves = design.movedClusters > 0 && formatMessage(catalog, "design/moves", {moved: design.movedClusters});
   const problems = [
     !keepsRequirement && text("drops", {failure: survivedFailureLabels[scenario.survive]}),
     ...design.misses.map(({summary}) => summary),
     design.drawback,
     design.tradeOff,
-    design.movedClusters > 0 && text("moves", {moved: design.movedClusters})
+    moves && !lowerFirst(design.tradeOff).includes(moves) && upperFirst(moves)
   ];
 
   return {

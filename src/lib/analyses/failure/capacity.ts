@@ -25,6 +25,7 @@ import {formatLimitUsage, toNumericLimitUsage} from "../../model/base/limits.js"
 import {findLineCost, findMachines} from "../../model/cost/bom-costs.js";
 import {type InstanceCountChange, sumInstanceChangesByType} from "../../model/cost/purchase-summary.js";
 import {measureHosts} from "../../model/evaluation/host-usage.js";
+import {bucketReaders} from "../../model/fleet/failover-reserve.js";
 import {keepsZoneReserve} from "../../model/placement/failover-policy.js";
 import {isProvidedByManagedService, type TraceablePlan} from "../../model/plan/plan.js";
 import {getZonesPerRegion} from "./losses.js";
@@ -90,7 +91,10 @@ export function computeFailoverHardwareShortfall(
 ): HardwareShortfall {
   // Workload VMs stay with their Prism Central or vCenter unless their region is lost.
   const isAffected = ({role}: TraceableBomLine) => role !== "vm-manager" || lostRegion !== undefined;
-  const required = after.bill.filter(isAffected);
+  // The global tier's standby starts without the metrics bucket, so nothing has to read that.
+  const usesStandby =
+    before.bill.some(({id}) => id.endsWith("-standby")) && lostRegion === before.scenario.regions[0]?.name;
+  const required = after.bill.filter((line) => isAffected(line) && !(usesStandby && bucketReaders.includes(line.role)));
   const surviving = before.bill.filter((item) => isAffected(item) && !isGone(item));
   const isPriced = before.cost !== undefined && after.cost !== undefined;
   const servers = before.design.hosts.filter(({kind, region}) => kind === "servers" && region !== lostRegion);

@@ -146,7 +146,7 @@ function takeLargest(loads: readonly ClusterAndMachineCounts[], where: string): 
   return {clusters: largest("Workload clusters", "clusters"), machines: largest("Machines", "machines")};
 }
 
-const bucketReaders: readonly TraceableBomLine["role"][] = ["thanos-store", "thanos-compactor"];
+export const bucketReaders: readonly TraceableBomLine["role"][] = ["thanos-store", "thanos-compactor"];
 
 /**
  * Returns a copy of the global tier's VMs in a second region, if the plan must survive the loss of a region. The metrics

@@ -12,6 +12,8 @@ import {
   type PricedLayout
 } from "../../../../src/lib/analyses/designs/comparison.js";
 import {runSteps} from "../../../../src/lib/analyses/designs/steps.js";
+import {approvePlan} from "../../../../src/lib/analyses/growth/approve.js";
+import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {getDisplayCurrency} from "../../../../src/lib/common/text/currency.js";
 import {formatUsd} from "../../../../src/lib/common/text/format.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
@@ -113,6 +115,16 @@ describe("the layout table", () => {
       "spread",
       "failover"
     ]);
+  });
+
+  test("shows that XL with failover survives the region of its global tier", () => {
+    expect(getRow(compare({...initialExampleScenario, horizon: 2}), "failover").regionFailure.isCovered).toBe(true);
+  });
+
+  test("counts moving the running clusters as a trade-off", () => {
+    const fleet = {...small, regions: createEqualRegions(2)};
+    const approved = {...fleet, ...approvePlan(forecastGrowth(fleet, getCatalog(fleet), today))};
+    expect(getRow(compare(approved), "spread").offer.design.tradeOff).toContain("30 workload clusters");
   });
 
   test("keeps a main layout that cannot be used, without a label", () => {

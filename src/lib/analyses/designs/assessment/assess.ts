@@ -170,14 +170,14 @@ export function assessForecast(forecast: GrowthForecast): DesignAssessment {
     misses,
     fault,
     drawback: fault ? "" : findDrawback(months, catalog),
-    tradeOff: describeTradeOff(months, countAddedMoves(movedClusters, forecast), catalog)
+    tradeOff: describeTradeOff(months, movesMore(movedClusters, forecast) ? movedClusters : 0, catalog)
   };
 }
 
-/** Counts the workload clusters that a forecast moves beyond those that the automatic plan moves. */
-function countAddedMoves(moved: number, {growth: {scenario, today}, catalog}: GrowthForecast): number {
-  if (!moved || isAutomatic(scenario) || scenario.lockHardware) return 0;
-  return Math.max(0, moved - assessDesign({...scenario, ...automaticManagement}, catalog, today).movedClusters);
+/** Returns whether a forecast moves more workload clusters than the automatic plan does. */
+function movesMore(moved: number, {growth: {scenario, today}, catalog}: GrowthForecast): boolean {
+  if (!moved || isAutomatic(scenario) || scenario.lockHardware) return false;
+  return moved > assessDesign({...scenario, ...automaticManagement}, catalog, today).movedClusters;
 }
 
 function describeDesign(plan: Plan, last: GrowthForecastMonth, catalog: Catalog) {

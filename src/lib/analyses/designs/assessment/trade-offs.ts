@@ -21,15 +21,15 @@ const planAutomatic = ({scenario, constraints}: Plan, catalog: Catalog): Plan =>
 /**
  * Says what a design gives up today or at the planning horizon, such as "Manages eu remotely". It can be "".
  *
- * @param addedMoves how many more workload clusters the design moves than the automatic plan
+ * @param moved the workload clusters that the design moves, or 0 if the automatic plan moves as many
  */
-export function describeTradeOff(months: readonly CheckedMonth[], addedMoves: number, catalog: Catalog): string {
+export function describeTradeOff(months: readonly CheckedMonth[], moved: number, catalog: Catalog): string {
   const plans = [...new Set([months[0], months.at(-1)])].flatMap((month) => month?.plan ?? []);
   const regions = new Set(plans.flatMap((planned) => listRegionsMadeRemote(planned, catalog)));
   const testedClusters = getModelParameterRow(catalog, "hub-clusters").value;
   const params = {
     regions: formatList([...regions]),
-    addedMoves,
+    moves: moved > 0 && formatMessage(catalog, "design/moves", {moved}),
     dropsWorkers: plans.some((planned) => dropsWorkers(planned, catalog)),
     tested: plans.some((planned) => exceedsTestedSize(planned, testedClusters, catalog)) && testedClusters
   };

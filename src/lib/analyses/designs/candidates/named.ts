@@ -90,6 +90,8 @@ function defineLayouts({scenario, planToday}: Fleet): {main: ChangesById; others
 
   const {clusters, environments} = planToday(automatic).management;
   const fewest = environments?.length ?? 1;
+  if (scenario.clusters === 1) return {main: {central: single}, others: {}};
+
   return {
     main: {
       central: single,
