@@ -13,7 +13,7 @@ import {createWorkbookDownloadButton} from "../plan-workbook.js";
 import {readQuery} from "../state/address.js";
 import {buildBomInCurrency, type PlanRenderContext} from "../state/live-plan.js";
 import {getTodayIsoDate} from "../state/today.js";
-import {requestGrowthForecastForExport} from "../workers/worker-queries.js";
+import {ask} from "../workers/ask.js";
 import {formatBomWithPurchases} from "./csv.js";
 import {computePlanWithGrowthReserve, type DisplayedBom} from "./selection.js";
 
@@ -30,7 +30,7 @@ export function createDisplayedBomExportButton({scope, today: live}: DisplayedBo
  * because the forecast on screen may be outdated.
  */
 async function exportReservedBom(live: PlanRenderContext): Promise<void> {
-  const forecast = await requestGrowthForecastForExport(live.input);
+  const forecast = await ask("forecast", live.input, {channel: "export"});
   if (!forecast.reserve) return downloadBomCsv(live);
 
   const reserved = computePlanWithGrowthReserve({...live, value: forecast});

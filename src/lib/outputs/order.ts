@@ -5,6 +5,7 @@ import {sum} from "d3-array";
 import {getBomTierNameForRole} from "../analyses/bom/bom.js";
 import {listPrerequisites} from "../analyses/bom/prerequisites.js";
 import {describeVmManagerSize, listUnpricedRegionalVmManagers} from "../analyses/bom/vm-managers.js";
+import {describeTierPrice} from "../analyses/designs/offers/components.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {buildCostSummaryRows, nameDepreciatedAssets} from "../analyses/growth/money.js";
 import {formatScheduleRegion, isVmOnServer} from "../analyses/growth/orders/item.js";
@@ -19,8 +20,7 @@ import {lacksLicenseCosts, listOmittedCostNames} from "../model/cost/cost.js";
 import type {Plan} from "../model/plan/plan.js";
 import {describePurchasedHardware, formatUpfrontAndMonthlyPayments} from "../notices/headline.js";
 import {describeServerShortfall} from "../notices/server-notices.js";
-import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../notices/tier-quote.js";
-import {listDisabledOptionalBomTiers} from "../notices/tiers.js";
+import {describeHardwareChange, listDisabledOptionalBomTiers} from "../notices/tiers.js";
 import {describeWorkloadLicenses} from "../notices/workload-licenses.js";
 import {formatAmortizationNote} from "./cost-lines.js";
 import {buildFirstOrderRows} from "./order-items.js";
@@ -149,16 +149,15 @@ export function buildPurchaseOrderRows(
       orderBy: later.orderBy,
       neededBy: later.neededBy
     }));
-  const optionalRows = listDisabledOptionalBomTiers(plan, catalog).map(({name, added, why}) => ({
+  const optionalRows = listDisabledOptionalBomTiers(plan, catalog).map((tier) => ({
     ...row("other", "list/option", {
-      name,
-      added: describeHardwareChange(added, catalog),
-      outcome: describeTierCostIfFreeOrCheaper(added.month, plan, catalog),
-      usd: Math.round(added.month ?? 0),
-      why
+      name: tier.name,
+      added: describeHardwareChange(tier.added, catalog),
+      price: describeTierPrice(tier, forecast),
+      why: tier.why
     }),
     quantity: 0,
-    unitPrice: added.month ?? 0,
+    unitPrice: tier.added.month ?? 0,
     month: 0,
     upfront: 0
   }));

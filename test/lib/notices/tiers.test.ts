@@ -1,9 +1,12 @@
 import {describe, expect, test} from "vitest";
-import {offerBomTiers} from "../../../src/lib/analyses/offers/components.js";
+import {offerBomTiers} from "../../../src/lib/analyses/designs/offers/components.js";
 import {countManageableClusters} from "../../../src/lib/model/plan/capacity.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
-import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../../../src/lib/notices/tier-quote.js";
-import {listDisabledOptionalBomTiers, summarizeBomTiers} from "../../../src/lib/notices/tiers.js";
+import {
+  describeHardwareChange,
+  listDisabledOptionalBomTiers,
+  summarizeBomTiers
+} from "../../../src/lib/notices/tiers.js";
 import {pricedCatalog} from "../../support/library.js";
 
 const onprem = await pricedCatalog("onprem");
@@ -61,17 +64,16 @@ describe("the table of BOM tiers", () => {
   });
 
   test("shows the vCPU and memory that enabling a tier would use on the planned servers", () => {
-    const {etcd} = offerBomTiers(
+    const offers = offerBomTiers(
       {clusters: 40, hosts: "new", serverSize: "64-cores", horizon: 1},
       onprem,
       "2026-11-22"
     );
-    expect(etcd?.textIfFree).toMatch(/^fits on the \d planned servers, using \d+ vCPU and \d+ GiB RAM/);
+    expect(offers.find(({id}) => id === "etcd")?.note).toMatch(/^using \d+ vCPU and \d+ GiB RAM/);
   });
 
-  test('says "saves $39/month" if enabling a tier lowers the cost by $39', () => {
+  test("names the hardware that a tier frees", () => {
     const added = {nodes: 2, vcpu: 0, memoryGiB: -32, objectTB: 0, month: -39.2};
-    expect(describeTierCostIfFreeOrCheaper(added.month, planned, onprem)).toBe("saves $39/month");
     expect(describeHardwareChange(added, onprem)).toBe("2 nodes (frees 32 GiB RAM)");
   });
 

@@ -1,13 +1,14 @@
 import {readFileSync} from "node:fs";
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
+import {listLayouts} from "../../../../src/lib/analyses/designs/candidates/named.js";
+import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
 import {explain} from "../../../../src/lib/analyses/explain/explain.js";
 import {analyzeZoneClusterAndRegionOutages} from "../../../../src/lib/analyses/failure/failure.js";
 import {forecastRemainingCapacity} from "../../../../src/lib/analyses/growth/capacity-table.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {projectMonthlyFleets} from "../../../../src/lib/analyses/growth/growth-path.js";
 import {buildOrderSchedule} from "../../../../src/lib/analyses/growth/orders/table.js";
-import {compareClusterLayoutsOverForecast} from "../../../../src/lib/analyses/queries/layout-forecast.js";
 import {simulateCostPercentiles} from "../../../../src/lib/analyses/risk/risk.js";
 import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
 import {withPriceBooks} from "../../../../src/lib/inputs/catalog/catalog-prices.js";
@@ -221,10 +222,10 @@ describe("one hub", () => {
   });
 
   test("is compared with management clusters per provider", () => {
-    const {columns} = compareClusterLayoutsOverForecast({...hybrid, horizon: 2}, catalog, TODAY);
-    expect(columns.slice(0, 2).map(({regions}) => regions)).toEqual([
-      [1, 0, 1],
-      [1, 0, 0]
+    const layouts = listLayouts(createFleet({...hybrid, horizon: 2}, catalog, TODAY));
+    expect(layouts.filter(({id, isCurrent}) => isCurrent || id === "central").map(({regions}) => regions)).toEqual([
+      [1, 0, 0],
+      [1, 0, 1]
     ]);
   });
 });

@@ -1,0 +1,137 @@
+// Decides whether a plan survives the failure that its scenario names, and recovers in time, without new hardware.
+
+import {sum} from "d3-array";
+import {evaluateAsNumbers} from "../../../common/engine/value.js";
+import {formatPercent, lowerFirst} from "../../../common/text/format.js";
+import type {MessageParams} from "../../../common/text/message-template.js";
+import {formatMessage} from "../../../inputs/catalog/messages.js";
+import type {Catalog} from "../../../inputs/catalog/tables.js";
+import {getBomRoleDisplayName} from "../../../inputs/catalog/vocabulary.js";
+import {getRegionPriceBookId} from "../../../inputs/scenario/region-providers.js";
+import {formatLimitUsage} from "../../../model/base/limits.js";
+import {
+  failsOverWithinRegion,
+  keepsZoneReserve,
+  resolveFailoverReserve
+} from "../../../model/placement/failover-policy.js";
+import {usesHostedControlPlanes} from "../../../model/placement/placement.js";
+import type {Plan} from "../../../model/plan/plan.js";
+import {hasHardwareShortfall} from "../../failure/capacity.js";
+import {analyzeOutageImpactAndRecovery, analyzeZoneClusterAndRegionOutages} from "../../failure/failure.js";
+import {listFailureCases, losesQuorum} from "../../failure/losses.js";
+import {countRegionFailoverTargets, listFailoverTargets} from "../../failure/resilience.js";
+
+/** The name of each failure that a plan can be required to survive, for use in a sentence. */
+export const survivedFailureLabels = {
+  none: "a node",
+  zone: "a zone",
+  "management-cluster": "a management cluster",
+  region: "a region"
+} as const;
+
+type Obstacle = readonly [messageId: string, params?: MessageParams];
+
+const resourceLabels = {
+  vcpu: "CPU",
+  memoryGiB: "memory",
+  pods: "pod slots",
+  nodes: "nodes",
+  storageGB: "disk"
+} as const;
+
+/** Returns a clause that says why a plan does not survive the required failure, or "" if it does. */
+export function findSurvivalObstacle(plan: Plan, catalog: Catalog): string {
+  const obstacle = findPlacementObstacle(plan, catalog) ?? findCapacityObstacle(plan, catalog);
+  return obstacle ? formatMessage(catalog, `survive/${obstacle[0]}`, obstacle[1]) : "";
+}
+
+/** Finds a failure that leaves nothing to take over, however large the nodes are. */
+function findPlacementObstacle(plan: Plan, catalog: Catalog): Obstacle | undefined {
+  const {scenario} = plan;
+  const clusters = plan.demand.managementClusters;
+  if (scenario.survive === "zone")
+    return clusters.some(({id}) => losesQuorum(id, plan, catalog)) ? ["one-node"] : undefined;
+
+  if (scenario.survive === "region" && scenario.regions.length < 2) return ["one-region"];
+  if (usesHostedControlPlanes(scenario)) return ["hosted"];
+
+  const alone = clusters.find((cluster) => !listFailoverTargets(cluster, plan).length);
+  if (alone) return ["no-target", {region: failsOverWithinRegion(alone.region, scenario) && alone.region}];
+
+  const stranded =
+    scenario.survive === "region" && clusters.find(({region}) => !countRegionFailoverTargets(region, plan));
+  return stranded ? ["no-region", {region: stranded.region}] : undefined;
+}
+
+function findCapacityObstacle(plan: Plan, catalog: Catalog): Obstacle | undefined {
+  const {scenario, evaluation} = plan;
+  const hasReserve =
+    scenario.survive === "zone" ? keepsZoneReserve(scenario) : resolveFailoverReserve(scenario) !== "none";
+  if (!hasReserve) return simulateFailures(plan, catalog);
+
+  // A plan with a reserve is evaluated against its load after the failure.
+  const pool = evaluation.violations.pools.find(({resource}) => resource !== "storageGB");
+  if (pool) {
+    const name = lowerFirst(getBomRoleDisplayName(pool.role));
+    return ["pool", {pool: name, percent: formatPercent(pool.utilization), resource: resourceLabels[pool.resource]}];
+  }
+
+  if (scenario.survive === "zone" || !evaluation.violations.limits.length) return undefined;
+  const isRelievedByScaleOut = (id: string) => catalog.limits.find((row) => row.id === id)?.remedy === "clusters";
+  const limit = evaluation.untunableLimits.find(({id, status}) => status === "over" && isRelievedByScaleOut(id));
+  return limit && ["limit", {limit: formatLimitUsage(limit)}];
+}
+
+/** Runs the failure analysis, because a plan without a reserve may still happen to have enough spare capacity. */
+function simulateFailures(plan: Plan, catalog: Catalog): Obstacle | undefined {
+  const {survive} = plan.scenario;
+  const rows = analyzeZoneClusterAndRegionOutages(plan, catalog).rows.filter(
+    ({scope}) => scope === survive || (scope === "management-cluster" && survive === "region")
+  );
+
+  const short = rows.find(({missing}) => hasHardwareShortfall(missing))?.missing;
+  if (short) return ["short", {vcpu: short.vcpu, memoryGiB: short.memoryGiB, nodes: short.nodes}];
+
+  const [limit] = rows.flatMap(({exceeds}) => exceeds);
+  return limit === undefined ? undefined : ["limit", {limit}];
+}
+
+const MINUTES_PER_DAY = 1_440;
+
+/**
+ * Returns a clause that says why running clusters stay unmanaged until hardware arrives, or "" if they do not. A cloud
+ * supplies instances on demand, and a management cluster that nothing can take over from is rebuilt on its own hardware.
+ */
+export function findRecoveryObstacle(plan: Plan, rtoMinutes: number, catalog: Catalog): string {
+  const {scenario} = plan;
+  const {leadMonths: months, leadDays: days} = scenario;
+  if (scenario.priceBook !== "onprem" || (!months && days * MINUTES_PER_DAY < rtoMinutes)) return "";
+
+  const hasReserve = resolveFailoverReserve(scenario) !== "none" && !plan.evaluation.violations.pools.length;
+  for (const loss of evaluateAsNumbers(() => listFailureCases(plan, catalog))) {
+    const {scope, unmanaged} = loss;
+    if (scope === "site" || !unmanaged.clusters) continue;
+    if (
+      hasReserve &&
+      (scope === "management-cluster" ||
+        (scenario.survive === "region" && countRegionFailoverTargets(loss.region, plan)))
+    )
+      continue;
+    if (scope === "management-cluster" && !listFailoverTargets(loss, plan).length) continue;
+    if (getRegionPriceBookId(loss.region, scenario) !== "onprem") continue;
+
+    const {missing, outcome} = evaluateAsNumbers(() => analyzeOutageImpactAndRecovery(loss, plan, catalog));
+    const failure = survivedFailureLabels[scope];
+    if (outcome === "beyond-limits") return formatMessage(catalog, "recovery/limits", {failure});
+
+    // Clusters are managed again without the global tier.
+    const short = missing.byRole.filter(({role}) =>
+      plan.bill.some((line) => line.role === role && line.managementCluster)
+    );
+    if (!short.some(hasHardwareShortfall)) continue;
+
+    const amounts = {vcpu: sum(short, ({vcpu}) => vcpu), memoryGiB: sum(short, ({memoryGiB}) => memoryGiB)};
+    return formatMessage(catalog, "recovery/hardware", {failure, ...amounts, months, days});
+  }
+  return "";
+}

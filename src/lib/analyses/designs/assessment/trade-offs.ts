@@ -1,0 +1,64 @@
+// Finds what a design gives up compared with the automatic plan for the same fleet. Such a design can be a way to save,
+// but it is recommended only if no other design meets the requirements.
+
+import {formatList, upperFirst} from "../../../common/text/format.js";
+import {getModelParameterRow} from "../../../inputs/catalog/lookup.js";
+import {formatMessage} from "../../../inputs/catalog/messages.js";
+import type {Catalog} from "../../../inputs/catalog/tables.js";
+import type {Scenario} from "../../../inputs/scenario/fields.js";
+import {type Plan, plan} from "../../../model/plan/plan.js";
+import {countLargestShare} from "../../failure/resilience.js";
+import {automaticManagement, hasChosenPools, hasOnlyControlPlaneNodes, omitUnchanged} from "../candidates/settings.js";
+import type {CheckedMonth} from "./requirements.js";
+
+export const isAutomatic = (scenario: Scenario): boolean =>
+  !Object.keys(omitUnchanged(automaticManagement, scenario)).length;
+
+/** Plans the same fleet automatically. A period's fleet already includes its growth. */
+const planAutomatic = ({scenario, constraints}: Plan, catalog: Catalog): Plan =>
+  plan({...scenario, ...automaticManagement}, catalog, constraints.deployed && {minCounts: {}});
+
+/**
+ * Says what a design gives up today or at the planning horizon, such as "Manages eu remotely". It can be "".
+ *
+ * @param moved the workload clusters that the design moves, or 0 if the automatic plan moves as many
+ */
+export function describeTradeOff(months: readonly CheckedMonth[], moved: number, catalog: Catalog): string {
+  const plans = [...new Set([months[0], months.at(-1)])].flatMap((month) => month?.plan ?? []);
+  const regions = new Set(plans.flatMap((planned) => listRegionsMadeRemote(planned, catalog)));
+  const testedClusters = getModelParameterRow(catalog, "hub-clusters").value;
+  const params = {
+    regions: formatList([...regions]),
+    moves: moved > 0 && formatMessage(catalog, "design/moves", {moved}),
+    dropsWorkers: plans.some((planned) => dropsWorkers(planned, catalog)),
+    tested: plans.some((planned) => exceedsTestedSize(planned, testedClusters, catalog)) && testedClusters
+  };
+  return upperFirst(formatMessage(catalog, "design/trade-off", params));
+}
+
+/** Lists the regions that have no management cluster in a plan, but have one in the automatic plan. */
+function listRegionsMadeRemote(planned: Plan, catalog: Catalog): string[] {
+  const {management, scenario} = planned;
+  const remote = management.regions.filter(({managementClusters}) => !managementClusters).map(({name}) => name);
+  if (!remote.length || isAutomatic(scenario) || scenario.lockHardware) return [];
+
+  const {regions} = planAutomatic(planned, catalog).management;
+  return regions.flatMap(({name, managementClusters}) => (managementClusters && remote.includes(name) ? name : []));
+}
+
+/** Returns whether a plan puts more workload clusters on one management cluster than were tested, and need not. */
+function exceedsTestedSize(planned: Plan, testedClusters: number, catalog: Catalog): boolean {
+  const {scenario} = planned;
+  if (countLargestShare(planned) <= testedClusters || scenario.lockHardware) return false;
+  return countLargestShare(planAutomatic(planned, catalog)) <= testedClusters;
+}
+
+/** Returns whether the compact topology removes workers that the standard topology has. */
+function dropsWorkers(planned: Plan, catalog: Catalog): boolean {
+  const {scenario} = planned;
+  if (scenario.managementTopology !== "compact" || hasChosenPools(scenario)) return false;
+  return (
+    hasOnlyControlPlaneNodes(planned) &&
+    !hasOnlyControlPlaneNodes(plan({...scenario, managementTopology: "standard"}, catalog))
+  );
+}
