@@ -87,7 +87,7 @@ const shortDescriptions: Readonly<Partial<Record<Key, string>>> = {
 const commandLineNotes: Readonly<Partial<Record<FieldKey, string>>> = {
   clustersPercent:
     "Set the period with --per. For an annual rate, you can use --growth-percent instead, which takes precedence.",
-  ownHosts: "The utilization applies to memory, disk and CPU, unless you set CPU separately with the cpuPercent key."
+  ownHosts: "The utilization applies to memory, disk and CPU, unless you set the cpuPercent or diskPercent key."
 };
 
 /** CLI-only descriptions for the settings whose description on the site does not apply to the CLI. */

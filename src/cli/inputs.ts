@@ -320,19 +320,24 @@ async function readCustomBook(
   files: CliEnvironment
 ): Promise<PriceBook> {
   const {readTable: table, log} = files;
-  const {buildPriceTableParseOptions, mayBeVendorQuote, parseVendorQuote} = await import("../importers/quote.js");
+  const {buildPriceTableParseOptions, mayBeVendorQuote, parseVendorQuote, serverPriceIds, toPriceOverrides} =
+    await import("../importers/quote.js");
   const {describeInventoryFormatAndColumns} = await import("../importers/list.js");
   const {text, notes} = await table(file, buildPriceTableParseOptions(files.loadOperationsTables(), options));
 
   const quote = parseVendorQuote(text, builtIn, files.loadOperationsTables(), options);
-  for (const line of quote ? [...describeInventoryFormatAndColumns(quote.layout), ...notes] : [])
-    log(`${flag} ${file}: ${line}`);
-  const prices = quote && formatNameNumberPairs(quote.prices);
-  if (quote)
+  if (quote) {
+    log(quote.summary);
+    for (const line of [...quote.notes, ...describeInventoryFormatAndColumns(quote.layout), ...notes])
+      log(`${flag} ${file}: ${line}`);
+
+    const {usd, cores, memoryGiB, diskTB} = serverPriceIds;
     throw new Error(
-      quote.lines.join("\n") +
-        (prices && ` --prices ${prices}. If these prices are correct, use that flag instead of ${flag}.`)
+      quote.server
+        ? `to plan with the proposed server, replace ${flag} with --prices ${formatNameNumberPairs(toPriceOverrides(quote.server))}`
+        : `enter the price, cores, RAM and SSD of one server: replace ${flag} with --prices ${usd}:USD,${cores}:CORES,${memoryGiB}:GIB,${diskTB}:TB`
     );
+  }
 
   const loadPrices = () => {
     try {

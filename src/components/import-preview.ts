@@ -14,6 +14,8 @@ import {getErrorMessage} from "../lib/common/text/parse.js";
 /** The preview of an imported file that has been parsed but not yet applied to the scenario. */
 export interface FileImportAwaitingConfirmation {
   readonly totals: string;
+  /** Inputs to show below the totals. They must be valid before the import is applied. */
+  readonly form?: HTMLFormElement;
   readonly notes: readonly string[];
   readonly layout?: DetectedFormatAndColumnMapping | undefined;
   /**
@@ -71,6 +73,7 @@ export function openImportPreview({fileName, list, applyLabel, read, inspect}: I
       const notes = pending.notes.map((note) => html`<li>${upperFirst(note)}.</li>`);
       result.replaceChildren(
         html`<p><strong>${pending.totals}</strong></p>`,
+        pending.form ?? "",
         notes.length ? html`<ul>${notes}</ul>` : ""
       );
     } catch (error) {
@@ -81,6 +84,7 @@ export function openImportPreview({fileName, list, applyLabel, read, inspect}: I
   };
 
   applyButton.addEventListener("click", () => {
+    if (pending?.form?.reportValidity() === false) return;
     try {
       pending?.apply?.();
       dialog.close();

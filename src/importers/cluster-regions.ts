@@ -15,6 +15,9 @@ import type {ImportedClusterProfile} from "./cluster-rows.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "./list.js";
 import {recognizeProvider} from "./provider-names.js";
 
+/** Matches the letter that makes a region of AWS or Google Cloud a zone, as in us-east-1a or europe-west4-b. */
+const ZONE_SUFFIX = /(?<=^[a-z]+-(?:north|south|east|west|central)+-?\d+)-?[a-f]$/;
+
 /**
  * Returns the region settings of the listed clusters, or `undefined` if they do not make a valid list of regions. A
  * region with clusters on two providers becomes two regions. An unrecognized provider is left to the fleet's provider.
@@ -26,7 +29,8 @@ export function deriveRegions(clusters: readonly ImportedClusterProfile[]): Scen
       row
         .cell("region")
         .replace(/[\s,:@]+/g, " ")
-        .trim(),
+        .trim()
+        .replace(ZONE_SUFFIX, ""),
     ({row}) => recognizeProvider(row.cell("provider"))
   ).map(([region, provider, members], _, all) => ({
     name: region && provider && all.filter(([other]) => other === region).length > 1 ? `${region}-${provider}` : region,

@@ -53,13 +53,14 @@ export function parseClusterList(
       notes.push(formatInventoryImportMessage(tables, `clusters/${id}`, {names: listQuotedRowNames(profiles)}));
 
   const nonEmpty = interpreted.filter(({profile}) => !isEmpty(profile));
-  const settings = table.has("provider") && table.has("region") && !keepsRegions ? deriveRegions(nonEmpty) : undefined;
+  const hasProvider = table.has("provider") || scenario.provider !== undefined;
+  const settings = hasProvider && table.has("region") && !keepsRegions ? deriveRegions(nonEmpty) : undefined;
   if (table.has("region")) {
     const params = {regions: settings?.regions?.map(({name}) => name), max: scenarioFields.regions.maxItems};
     const id = settings ? "regions" : keepsRegions ? "kept-regions" : "no-regions";
     notes.push(formatInventoryImportMessage(tables, `clusters/${id}`, params));
   }
-  notes.push(...describeProviders(nonEmpty, settings, scenario, tables));
+  if (table.has("provider")) notes.push(...describeProviders(nonEmpty, settings, scenario, tables));
 
   if (listed.length <= scenarioFields.classes.maxItems)
     return {value: withValidNames(listed), notes, totals, layout, ...(settings && {settings})};

@@ -87,7 +87,11 @@ export function createHeadingToFieldMapper(
       const key = normalizeColumnHeading(heading);
       const looseKey = toLooseKey(list === "quote" ? stripCurrencyCodesAndSymbols(heading) : heading);
       const match =
-        corrected.get(key) ?? meanings?.get(key) ?? common.get(looseKey) ?? common.get(looseKey.replace("#", ""));
+        corrected.get(key) ??
+        meanings?.get(key) ??
+        common.get(looseKey) ??
+        common.get(looseKey.replace("#", "")) ??
+        (list === "quote" ? common.get(generalizeQuoteHeading(heading, looseKey)) : undefined);
       return {heading, index, field: match?.field ?? IGNORE_COLUMN, rank: match?.rank ?? 0};
     });
 
@@ -109,6 +113,15 @@ export function createHeadingToFieldMapper(
     );
     return {tool, columns, hasRequiredFields};
   };
+}
+
+/** Returns the key of the common heading that a vendor's own heading is a variant of, or "" if there is none. */
+function generalizeQuoteHeading(heading: string, key: string): string {
+  if (/\d/.test(heading) || /^(?:min|max)|month|annual|tax|vat/.test(key)) return "";
+  if (/^(?:requested|order|ordered|quoted|total)(?:quantity|qty)$|^(?:quantity|qty)ordered$/.test(key)) return "units";
+  if (/^\w{0,12}desc(?:ription)?$/.test(key)) return "partdescription";
+  if (!/price(?:perunit|each)?$/.test(key) || /list|msrp|retail/.test(key)) return "";
+  return /^ext|total/.test(key) ? "linetotal" : "pricein";
 }
 
 function numberRepeatedHeadings(headings: readonly string[]): string[] {

@@ -5,6 +5,7 @@ import type {MessageParams} from "../lib/common/text/message-template.js";
 import {joinHostTypes, type NameToNumberMap} from "../lib/inputs/scenario/field-kinds.js";
 import {scenarioFields} from "../lib/inputs/scenario/fields.js";
 import {formatFieldAsEditableText} from "../lib/inputs/scenario/link.js";
+import {isStorageOnly, readHostDisk, shareHostDisks} from "./host-disks.js";
 import {assignHostsToRegions} from "./host-regions.js";
 import {
   formatInventoryImportMessage,
@@ -45,7 +46,23 @@ export function parseHostList(
   if (duplicates.length) note("hosts/twice", {names: listQuotedRowNames(duplicates)});
 
   const assigned = assignHostsToRegions(rows, options.scenario ?? {}, tables);
-  const regions = [...assigned.rowsByRegion].map(([region, rows]) => ({region, rows, hosts: rows.map(parseHost)}));
+  const inRegions = [...assigned.rowsByRegion.values()].flat();
+  const storageOnly = inRegions.filter(isStorageOnly);
+  const computeRows = inRegions.filter((row) => !isStorageOnly(row));
+  const hasUsage = computeRows.some((row) => readHostDisk(row)?.usedTB !== undefined);
+  const unknownDisks = computeRows.filter((row) => readHostDisk(row)?.[hasUsage ? "usedTB" : "totalTB"] === undefined);
+  const hasDisk = !unknownDisks.length && layout.columns.some(({field}) => field.startsWith("disk"));
+  if (storageOnly.length) note("hosts/storage-only", {names: listQuotedRowNames(storageOnly), hasDisk});
+  if (!computeRows.length) throw new Error([formatInventoryImportMessage(tables, "empty"), ...notes].join("; "));
+
+  const regions = [...assigned.rowsByRegion].map(([region, rows]) => {
+    const getDisk = hasDisk ? shareHostDisks(rows, hasUsage) : undefined;
+    return {
+      region,
+      rows,
+      hosts: rows.filter((row) => !isStorageOnly(row)).map((row) => parseHost(row, getDisk?.(row)))
+    };
+  });
   const listed = regions.flatMap(({hosts}) => hosts);
   notes.push(...assigned.notes);
   if (!has("cores") && !(has("sockets") && has("coresPerSocket"))) note("hosts/threads", {threads: THREADS_PER_CORE});
@@ -65,6 +82,8 @@ export function parseHostList(
     isEmpty: listed[0]?.usedPercent === undefined
   });
 
+  if (!hasDisk)
+    note("hosts/no-disk", {names: unknownDisks.length < computeRows.length && listQuotedRowNames(unknownDisks)});
   for (const region of regions) {
     const pools = [...new Set(region.rows.map(({cell}) => cell("pool")).filter(Boolean))];
     if (pools.length > 1) note("hosts/pools", {pools});
@@ -82,11 +101,17 @@ export function parseHostList(
 function groupHostsBySize(listed: readonly ReturnType<typeof parseHost>[]): NameToNumberMap[] {
   return groups(listed, ({cores, memoryGiB, diskTB}) => [cores, memoryGiB, diskTB].join()).map(([, sameSize]) => {
     const hosts = sum(sameSize, (row) => row.hosts);
-    const mean = (key: "usedPercent" | "cpuPercent") =>
+    const mean = (key: "usedPercent" | "cpuPercent" | "diskPercent") =>
       sameSize[0]?.[key] === undefined
         ? undefined
         : Math.round((10 * sum(sameSize, (row) => row.hosts * (row[key] ?? 0))) / hosts) / 10;
-    const spec = {...sameSize[0], hosts, usedPercent: mean("usedPercent"), cpuPercent: mean("cpuPercent")};
+    const spec = {
+      ...sameSize[0],
+      hosts,
+      usedPercent: mean("usedPercent"),
+      cpuPercent: mean("cpuPercent"),
+      diskPercent: mean("diskPercent")
+    };
     return Object.fromEntries(
       Object.entries(spec).flatMap(([name, amount]) => (amount === undefined ? [] : [[name, amount]]))
     );
@@ -110,17 +135,18 @@ function removeDuplicateHosts({rows, has, getHeading}: ParsedInventoryTable) {
 const PERCENT = {max: 100, unit: "%", percents: true};
 const COUNT = {integer: true, min: 1};
 
-function parseHost(row: ParsedInventoryRow) {
+function parseHost(row: ParsedInventoryRow, disk?: {diskTB: number; diskPercent: number | undefined}) {
   const {number} = row;
   const memoryGiB = number("memoryGiB", {min: 1, max: MAX_HOST_MEMORY_GIB, unit: "GiB"}) ?? 0;
   return {
     hosts: number("hosts", COUNT) ?? 1,
     cores: number("cores", COUNT) ?? deriveCores(row),
     memoryGiB: Math.round(memoryGiB),
-    diskTB: number("diskTB", {unit: "TB"}),
+    diskTB: disk?.diskTB,
     usedPercent:
       number("usedPercent", PERCENT) ?? parsePpmAsPercent(row, "usedPpm") ?? deriveMemoryPercent(row, memoryGiB),
-    cpuPercent: number("cpuPercent", PERCENT) ?? parsePpmAsPercent(row, "cpuPpm") ?? deriveCpuPercent(row)
+    cpuPercent: number("cpuPercent", PERCENT) ?? parsePpmAsPercent(row, "cpuPpm") ?? deriveCpuPercent(row),
+    diskPercent: disk?.diskPercent
   };
 }
 

@@ -129,7 +129,13 @@ export function detectInventoryFormatAndColumns(
   options: InventoryImportOptions
 ): RawTableWithColumnMapping {
   const mapColumns = createHeadingToFieldMapper(list, tables.headings, options.columns);
-  const source = parseRawImportedTable(text, list, mapColumns);
+  return mapInventoryColumns(parseRawImportedTable(text, list, mapColumns), mapColumns);
+}
+
+export function mapInventoryColumns(
+  source: RawImportedTable,
+  mapColumns: (cells: readonly string[]) => HeaderRowFieldMapping
+): RawTableWithColumnMapping {
   const header = mapColumns(source.headings);
   const format = header.tool ? `${header.tool.name} (${source.syntax})` : source.syntax;
   const columns = header.columns.map((column) => ({...column, example: source.rows[0]?.cells[column.index] ?? ""}));
@@ -150,8 +156,17 @@ export function parseInventoryTable(
 ): ParsedInventoryTable {
   if (isKubectlTopOutput(text)) throw new Error(formatInventoryImportMessage(tables, "kubectl-top"));
   const inventory = detectInventoryFormatAndColumns(text, list, tables, options);
-  const {source, layout, tool} = inventory;
   if (!inventory.hasRequiredFields) throw new Error(describeMissingColumns(inventory, list, tables));
+  return readInventoryRows(inventory, list, tables);
+}
+
+/** Reads the rows of a table whose columns are mapped. Throws if none is usable. */
+export function readInventoryRows(
+  inventory: RawTableWithColumnMapping,
+  list: InventoryFileKind,
+  tables: InventoryImportLookupTables
+): ParsedInventoryTable {
+  const {source, layout, tool} = inventory;
   const notes = [...source.notes, ...checkCompetingColumns(inventory, list, tables)];
 
   const mapped = inventory.columns.filter(({field}) => field !== IGNORE_COLUMN);
@@ -241,7 +256,7 @@ function createNumberParser(
   ) => {
     const createError = (problem: string) => new Error(`${place}, column ${heading}: ${problem}`);
     let text = cells[index] ?? "";
-    if (list === "quote") text = stripCurrencyCodesAndSymbols(text);
+    if (list === "quote") text = stripCurrencyCodesAndSymbols(text).replace(/^\((.*)\)$/, "-$1");
     // "2/3" machines means that three are desired. CLIs print zero as an empty cell or "<none>".
     if (list === "classes") text = text.replace(/^\d+ ?\/ ?|^<none>$/i, "") || (omitsZero ? "0" : "");
     if (/^[\d.,]+\w? ?\/ ?\d/.test(text))

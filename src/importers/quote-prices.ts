@@ -9,9 +9,10 @@ import {
   type ParsedInventoryRow,
   type ParsedInventoryTable
 } from "./list.js";
+import {stripCurrencyCodesAndSymbols} from "./quote-currency.js";
 
 const PRICE: NumberParseOptions = {min: -1e12, requirement: "must be a price such as 8589.95"};
-const LINE_TOTAL_HEADING = /\b(?:ext|total)/i;
+const LINE_TOTAL_HEADING = /\b(?:ext|total|amount)/i;
 const UNIT_HEADING = /unit|each/i;
 const LIST_HEADING = /list|msrp/i;
 
@@ -21,8 +22,15 @@ export interface NetUnitPrices {
   readonly notes: readonly string[];
 }
 
-export const getQuotedQuantity = ({number}: ParsedInventoryRow): number =>
-  number("quantity", {integer: true, min: 1}) ?? 1;
+/** Returns a row's quantity. It is 0 for an option that was not chosen. */
+export const getQuotedQuantity = ({cell, number}: ParsedInventoryRow): number =>
+  cell("quantity") ? (number("quantity", {integer: true}) ?? 1) : 1;
+
+/** Returns whether a row states a price, as opposed to nothing, a dash or a word such as "Included". */
+export const hasPrice = ({cell}: ParsedInventoryRow): boolean =>
+  !/^(?:[-–—]*|in[ck]l.*|inc\.?|bundled|n\/?[ac]|no charge|free|standard)$/i.test(
+    stripCurrencyCodesAndSymbols(cell("price"))
+  );
 
 /** Interprets the price column of a quote. A column that the user mapped always holds net unit prices. */
 export function findNetUnitPrices(
@@ -62,7 +70,7 @@ function exceedsUnitPrice({rows, layout, getHeading}: ParsedInventoryTable): boo
       supersededBy?.heading === getHeading("price") && /unit|each|list|msrp|^price/i.test(heading)
   );
   return rows.some((row) => {
-    if (!row.cell("name") || !row.cell("price") || getQuotedQuantity(row) === 1) return false;
+    if (!row.cell("name") || !hasPrice(row) || getQuotedQuantity(row) <= 1) return false;
     const stated = row.number("price", PRICE) ?? 0;
     const prices = others.flatMap((column) =>
       /[1-9]/.test(row.cells[column.index] ?? "") ? row.numberIn(column, PRICE) : []

@@ -1,55 +1,58 @@
 // Interprets a hardware vendor's quote and suggests the price overrides that it implies.
 
-import {greatest, rollup, sum} from "d3-array";
 import {getDisplayCurrency} from "../lib/common/text/currency.js";
-import {normalizePastedText, quoteForMessage, withErrorPrefix} from "../lib/common/text/parse.js";
+import {formatUsd} from "../lib/common/text/format.js";
+import {withErrorPrefix} from "../lib/common/text/parse.js";
 import {readTextTable, type TableParseOptions} from "../lib/common/text/tables.js";
 import type {PriceBook} from "../lib/inputs/catalog/price-books.js";
 import {priceCsvParseOptions} from "../lib/inputs/catalog/price-csv.js";
+import {formatServerSpec, parseServerSpec, type ServerSize, serverParts} from "../lib/inputs/scenario/server-spec.js";
 import {
   buildInventoryParseOptions,
   type DetectedFormatAndColumnMapping,
   formatInventoryImportMessage,
   type InventoryImportLookupTables,
   type InventoryImportOptions,
+  listQuotedRowNames,
   type ParsedInventoryRow,
-  type ParsedInventoryTable,
-  parseInventoryTable
+  type ParsedInventoryTable
 } from "./list.js";
 import {findCurrencyMentions, resolveQuoteCurrency} from "./quote-currency.js";
-import {findNetUnitPrices, getQuotedQuantity} from "./quote-prices.js";
+import {createTermTest, describeItem} from "./quote-items.js";
+import {findNetUnitPrices, getQuotedQuantity, hasPrice} from "./quote-prices.js";
+import {parseQuoteSections} from "./quote-sections.js";
+import {AmbiguousQuoteError, assembleServer, type QuoteItem, type QuoteReader} from "./quote-server.js";
 
-const SERVER_PRICE_ID = "onprem/server-usd";
-const CORES_ID = "onprem/cores";
-/** Matches a vendor quote item whose description begins by naming a service or license instead of hardware. */
-const SERVICE_ITEM = /^[^,;]*(?:support|warranty|licen[sc]e|subscription|installation)/i;
-const MAX_NAME_LENGTH = 500;
 const MAX_TITLE_ROWS = 1_000;
 const MAX_LINES = 20;
 
-/** The price overrides that a hardware vendor's quote implies, for the user to accept. */
-export interface PriceOverridesFromVendorQuote {
-  /**
-   * The CLI report on the quote: an introduction, the `notes`, and the heading for the suggested per-server prices.
-   */
-  readonly lines: string[];
-  /** The suggested price and specifications of one server, keyed by price book ID, such as "onprem/server-usd". */
-  readonly prices: Record<string, number>;
+/** The price and size of one server. */
+export type PricedServer = ServerSize & {readonly usd: number};
+
+/** The price book entry that each value of a quoted server overrides. */
+export const serverPriceIds = {
+  usd: "onprem/server-usd",
+  cores: "onprem/cores",
+  memoryGiB: "onprem/memory-gib",
+  diskTB: "onprem/disk-tb"
+} as const;
+
+/** A size that a quote omits is that of a small server, so that the plan does not count on capacity it may not get. */
+const ASSUMED_SIZE: ServerSize = {cores: 16, memoryGiB: 128, diskTB: 1.92};
+
+/** What a hardware vendor's quote implies, for the user to accept. */
+export interface VendorQuote {
+  /** The proposed server, or `undefined` if the quote is ambiguous. */
+  readonly server: PricedServer | undefined;
+  /** The proposed server with its assumed sizes marked, or the reason why there is none. */
+  readonly summary: string;
   readonly layout: DetectedFormatAndColumnMapping;
-  /**
-   * Messages for the user about the price book entries that each quote row matches, skipped rows and currency
-   * conversion.
-   */
+  /** Messages about how each row was read. */
   readonly notes: string[];
 }
 
-interface QuoteItem {
-  readonly place: string;
-  readonly name: string;
-  readonly count: number;
-  readonly usd: number;
-  /** The hardware quantities in the item's description, such as CPU cores, keyed by price book ID ("onprem/cores"). */
-  readonly amounts: ReadonlyMap<string, number>;
+export function toPriceOverrides(server: PricedServer): Record<string, number> {
+  return Object.fromEntries((["usd", ...serverParts] as const).map((key) => [serverPriceIds[key], server[key]]));
 }
 
 /**
@@ -81,9 +84,7 @@ function hasHeaderRow(text: string, {isHeader}: Pick<TableParseOptions, "isHeade
 }
 
 /**
- * Parses a hardware vendor's quote, and suggests price overrides from its most expensive server plus the components.
- * They are only suggestions, because the server's price may already include the components. Returns `undefined` if the
- * text is not a vendor's quote.
+ * Parses a hardware vendor's quote, and proposes its server. Returns `undefined` if the text is not a quote.
  *
  * @throws Error that names the row and column of an invalid number, or a currency that has no exchange rate
  */
@@ -92,63 +93,95 @@ export function parseVendorQuote(
   book: PriceBook,
   tables: InventoryImportLookupTables,
   options: InventoryImportOptions = {}
-): PriceOverridesFromVendorQuote | undefined {
+): VendorQuote | undefined {
   const quoteRules = buildInventoryParseOptions("quote", tables, options);
   if (hasHeaderRow(text, priceCsvParseOptions) || !hasHeaderRow(text, quoteRules)) return undefined;
 
-  // Rows without a name are subtotals.
-  const table = parseInventoryTable(text, "quote", tables, options);
-  const pricedRows = table.rows.filter(({cell}) => cell("price") && cell("name"));
-  const userCurrency = getDisplayCurrency(options.scenario ?? {});
-  const documentMentions = findDocumentCurrency(table);
-  const currencies = pricedRows.map((row) =>
-    withErrorPrefix(row.place, () => resolveQuoteCurrency(findRowCurrency(row, table, documentMentions), userCurrency))
-  );
-  const {getPrice, notes: priceNotes} = findNetUnitPrices(table, tables, options);
-  const items = pricedRows.map((row, index) =>
-    parseQuoteItem(row, getPrice(row) / (currencies[index]?.rate ?? 1), tables)
-  );
-
-  // A support contract can mention a server and cost more, so prefer rows that list cores.
-  const servers = items.filter(({amounts}) => amounts.has(SERVER_PRICE_ID));
-  const serversWithCores = servers.filter(({amounts}) => amounts.has(CORES_ID));
-  const candidates = serversWithCores.length ? serversWithCores : servers.filter(({name}) => !SERVICE_ITEM.test(name));
-  const server = greatest(candidates, ({usd}) => usd);
-  const serverItems = server ? items.filter((item) => item === server || isServerComponent(item)) : [];
-  const entries = serverItems.flatMap(({count, usd, amounts}) => [
-    ...new Map(amounts).set(SERVER_PRICE_ID, count * usd)
-  ]);
-  const sumPerServer = (matching: typeof entries) =>
-    Number((sum(matching, ([, amount]) => amount) / (server?.count ?? 1)).toFixed(2));
-
-  const lines = items.slice(0, MAX_LINES).map((item) => {
-    const tokens = item.name.toLowerCase().split(/[\s,;()]+/);
-    const mentioned = [...book.instances, ...book.services].filter((row) => tokens.includes(row.item.toLowerCase()));
-    const ids = serverItems.includes(item)
-      ? [...new Set([SERVER_PRICE_ID, ...item.amounts.keys()])]
-      : mentioned.map(({id}) => id);
-    return formatInventoryImportMessage(tables, "quote/fits", {
-      row: `${item.place}, ${quoteForMessage(item.name)}`,
-      ids
-    });
-  });
-  const offer = server ? [formatInventoryImportMessage(tables, "quote/server", {servers: server.count})] : [];
-  const prices = Object.fromEntries(rollup(entries, sumPerServer, ([id]) => id));
-  const conversion = currencies.some(({code}) => code !== "USD")
-    ? [
-        formatInventoryImportMessage(tables, "quote/converted", {
-          code: userCurrency.code,
-          rate: String(userCurrency.rate)
-        })
-      ]
-    : [];
-  const notes = [...lines, ...table.notes, ...priceNotes, ...conversion];
-  return {
-    lines: [formatInventoryImportMessage(tables, "quote/asked"), ...notes, ...offer],
-    prices,
-    notes,
-    layout: table.layout
+  const reader: QuoteReader = {
+    mentions: createTermTest(tables),
+    describe: (id, items, params) =>
+      formatInventoryImportMessage(tables, `quote/${id}`, {
+        names: listQuotedRowNames(items),
+        place: items[0]?.place,
+        ...params
+      }),
+    notes: []
   };
+  const sections = parseQuoteSections(text, tables, options);
+  const documentMentions = sections.flatMap(findDocumentCurrency);
+  const parsed = sections.map((table) => readItems(table, documentMentions, reader, tables, options));
+  const items = parsed.map((section) => section.items);
+  const proposal = proposeServer(items, reader);
+
+  const notes = [
+    ...reader.notes,
+    ...listMatchingPrices(items.flat(), book, reader),
+    ...parsed.flatMap((section) => section.notes)
+  ];
+  return {...proposal, notes: [...new Set(notes)], layout: (sections[0] as ParsedInventoryTable).layout};
+}
+
+function proposeServer(sections: readonly QuoteItem[][], reader: QuoteReader): Pick<VendorQuote, "server" | "summary"> {
+  try {
+    const quoted = assembleServer(sections, reader);
+    const server = {...ASSUMED_SIZE, ...quoted};
+    const checked = parseServerSpec(formatServerSpec(server));
+    if ("problem" in checked) throw new AmbiguousQuoteError(`the server ${checked.problem}`);
+
+    const assumed = {noCores: !quoted.cores, noMemory: !quoted.memoryGiB, noDisk: !quoted.diskTB};
+    const params = {...server, ...assumed, price: formatUsd(server.usd), diskTB: String(server.diskTB)};
+    return {server, summary: reader.describe("proposed", [], params)};
+  } catch (error) {
+    if (!(error instanceof AmbiguousQuoteError)) throw error;
+    return {server: undefined, summary: reader.describe("ambiguous", [], {reason: error.message})};
+  }
+}
+
+/** Reads the items of one table, with their net unit prices in USD. */
+function readItems(
+  table: ParsedInventoryTable,
+  documentMentions: string[][],
+  {mentions, describe}: QuoteReader,
+  tables: InventoryImportLookupTables,
+  options: InventoryImportOptions
+) {
+  const userCurrency = getDisplayCurrency(options.scenario ?? {});
+  const {getPrice, notes: priceNotes} = findNetUnitPrices(table, tables, options);
+  const notes = [...table.notes, ...priceNotes];
+
+  const readUsd = (row: ParsedInventoryRow) => {
+    const {code, rate} = withErrorPrefix(row.place, () =>
+      resolveQuoteCurrency(findRowCurrency(row, table, documentMentions), userCurrency)
+    );
+    if (code !== "USD") notes.push(describe("converted", [], {code, rate: String(rate)}));
+    return getPrice(row) / rate;
+  };
+
+  // Rows without a name are subtotals, and rows with only a name are titles.
+  const rows = table.rows.filter(({cell}) => cell("name") && (cell("price") || cell("quantity")));
+  const items = rows.flatMap((row): QuoteItem | [] => {
+    const {place, name} = row;
+    const description = describeItem(name, mentions);
+    const count = description.kind === "total" ? 0 : getQuotedQuantity(row);
+    if (!count) return [];
+
+    const usd = hasPrice(row) ? readUsd(row) : 0;
+    const isDiscount =
+      mentions(name, "discount") &&
+      !/discounted|(?:after|incl\S*|with) /i.test(name) &&
+      !Object.keys(description.size).length;
+    return {...description, place, name, count, usd: isDiscount ? -Math.abs(usd) : usd};
+  });
+  return {items, notes};
+}
+
+/** Names the price IDs of the cloud instances and services that a quote mentions. */
+function listMatchingPrices(items: readonly QuoteItem[], book: PriceBook, {describe}: QuoteReader): string[] {
+  return items.slice(0, MAX_LINES).flatMap((item) => {
+    const tokens = item.name.toLowerCase().split(/[\s,;()]+/);
+    const rows = [...book.instances, ...book.services].filter((row) => tokens.includes(row.item.toLowerCase()));
+    return rows.length ? describe("fits", [item], {ids: rows.map(({id}) => id)}) : [];
+  });
 }
 
 /**
@@ -178,23 +211,4 @@ function findRowCurrency(
   // The rest of the document can say which dollar or yen a symbol means.
   const isCompatible = (codes: string[]) => mentions.every((own) => own.some((code) => codes.includes(code)));
   return [...mentions, ...documentMentions.filter(isCompatible)];
-}
-
-function parseQuoteItem(row: ParsedInventoryRow, usd: number, tables: InventoryImportLookupTables): QuoteItem {
-  const {place, name} = row;
-  const count = getQuotedQuantity(row);
-  const amounts = tables.quoted.flatMap(({id, pattern}) => {
-    const [match, times = 1, size = "1"] =
-      new RegExp(pattern, "i").exec(normalizePastedText(name.slice(0, MAX_NAME_LENGTH))) ?? [];
-    return match ? [[id, count * Number(times) * Number(size.replace(",", "."))] as const] : [];
-  });
-  return {place, name, count, usd, amounts: new Map(amounts)};
-}
-
-/**
- * Returns whether an item in a vendor quote is a server part (CPU, memory or disk) rather than a whole server. "64 GB
- * server memory" is a part: it mentions a server, but no cores.
- */
-function isServerComponent({amounts}: QuoteItem): boolean {
-  return amounts.has(SERVER_PRICE_ID) ? amounts.size > 1 && !amounts.has(CORES_ID) : amounts.size > 0;
 }

@@ -69,7 +69,8 @@ function parseJsonDocuments(text: string): unknown[] {
 }
 
 /** Collects the rows of all documents, with notes on skipped documents and missing pages. */
-function collectRecords(syntax: string, documents: readonly unknown[], isRow: RowTest): ParsedJsonOrYamlRecords {
+function collectRecords(syntax: string, parsed: readonly unknown[], isRow: RowTest): ParsedJsonOrYamlRecords {
+  const documents = parsed.flatMap((document) => (isPageArray(document, isRow) ? document : [document]));
   const lists = documents.map((document) => unwrapRecords(document, isRow)).filter((records) => records.length > 0);
   // A named record is kept even without counts, so that it is reported as invalid.
   const relevant = lists.filter((records) => records.some((record) => hasName(record) || isRow(record)));
@@ -82,6 +83,14 @@ function collectRecords(syntax: string, documents: readonly unknown[], isRow: Ro
   if (findNestedObjects(documents.at(-1), (object) => hasMorePages(object, records.length), 2).length)
     notes.push("the response has more pages, so the list may be incomplete. Append the remaining pages to the file");
   return {syntax, records, notes};
+}
+
+/** Returns whether a document is an array of API responses, as `jq -s` writes it, instead of an array of rows. */
+function isPageArray(document: unknown, isRow: RowTest): document is unknown[] {
+  const isPage = (item: unknown) =>
+    (Array.isArray(item) || (isObject(item) && (Array.isArray(item.items) || !isRow(item)))) &&
+    unwrapRecords(item, isRow).some((record) => record !== item && isRow(record));
+  return Array.isArray(document) && document.slice(0, SAMPLED_ITEMS).some(isPage);
 }
 
 const hasName = (record: ParsedJsonOrYamlObject) => "name" in record || "Name" in record;

@@ -112,6 +112,9 @@ function convertRecords(records: readonly ParsedJsonOrYamlObject[], syntax: stri
 /** Matches a line of pasted terminal output that is not data: a shell or PowerShell prompt, or an eksctl log line. */
 const TERMINAL_NOISE = /^(?:[$❯➜](?: +[a-z]|$)|PS [A-Z/].*>|\[?\w+@[\w.-]+[: ].*[$#%]|[\d: -]*\[[ℹ!✔]\])/;
 
+/** Matches the advice that gcloud prints below a table. */
+const FOOTNOTE = /^(?:\*+ +- |To upgrade |WARNING: )/;
+
 /** Collects a table's data rows, without repeated headers, terminal prompts and tables that have other columns. */
 function convertTable({rows: allRows, header, bodyRows, separator}: ParsedTextTable): RawImportedTable {
   const headings = header?.cells ?? [];
@@ -129,7 +132,8 @@ function convertTable({rows: allRows, header, bodyRows, separator}: ParsedTextTa
     } else if (/^name(?:space)? +[a-z]\D+$/i.test(line)) {
       notes.push(`ignored the table that starts in ${place}, because it has different columns`);
       isOtherTable = true;
-    } else if (TERMINAL_NOISE.test(line)) notes.push(`skipped ${place} because it is a prompt or log message`);
+    } else if (separator === " " && FOOTNOTE.test(line)) notes.push(`skipped ${place} because it is a footnote`);
+    else if (TERMINAL_NOISE.test(line)) notes.push(`skipped ${place} because it is a prompt or log message`);
     else if (!isOtherTable) rows.push({place, cells, section});
   }
 

@@ -105,6 +105,9 @@ export const toolOutputFormatsByFileKind: Readonly<Record<InventoryFileKind, rea
         memory_capacity_in_bytes: "memoryBytes",
         "stats.hypervisor_memory_usage_ppm": "usedPpm",
         "stats.hypervisor_cpu_usage_ppm": "cpuPpm",
+        "usage_stats.storage.capacity_bytes": "diskBytes",
+        "usage_stats.storage.free_bytes": "diskFreeBytes",
+        "usage_stats.storage.usage_bytes": "diskUsedBytes",
         cluster_uuid: "pool",
         acropolis_connection_state: "state",
         host_in_maintenance_mode: "maintenance"
@@ -117,6 +120,7 @@ export const toolOutputFormatsByFileKind: Readonly<Record<InventoryFileKind, rea
         "status.name": "name",
         "status.resources.num_cpu_cores": "cores",
         "status.resources.memory_capacity_mib": "memoryMiB",
+        "status.resources.host_type": "hostType",
         "status.cluster_reference.uuid": "pool"
       },
       listsNonHosts: true

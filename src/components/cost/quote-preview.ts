@@ -1,11 +1,12 @@
 // Previews a vendor's quote, and applies its server price once the user accepts it.
 
+import {html} from "htl";
 import {detectInventoryFormatAndColumns, type InventoryImportLookupTables} from "../../importers/list.js";
-import {parseVendorQuote} from "../../importers/quote.js";
+import {type PricedServer, parseVendorQuote, toPriceOverrides} from "../../importers/quote.js";
 import type {DecodedTableText} from "../../lib/common/text/files.js";
-import {formatUpToTenDecimals, formatUsd} from "../../lib/common/text/format.js";
 import type {PriceBook} from "../../lib/inputs/catalog/price-books.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {MAX_SERVER_USD, serverPartRanges} from "../../lib/inputs/scenario/server-spec.js";
 import {openImportPreview} from "../import-preview.js";
 import {changeScenario} from "../page-scenario.js";
 
@@ -29,20 +30,35 @@ export function openVendorQuoteImportPreview(
           'a price book requires an "id" column. To import a quote, map its description and unit price columns'
         );
 
-      const summary = {layout: quote.layout, notes: [...notes, ...quote.notes]};
-      const serverUsd = quote.prices["onprem/server-usd"];
-      if (serverUsd === undefined) return {...summary, totals: "No server found in this quote"};
-
-      const overrides = Object.entries(quote.prices).map(
-        ([id, value]) => `sets ${id} to ${formatUpToTenDecimals(value)}`
-      );
-      const prices = {...scenario.prices, ...quote.prices};
-      return {
-        ...summary,
-        totals: `${formatUsd(serverUsd)} per server, including separately listed components`,
-        notes: [...summary.notes, ...overrides],
-        apply: () => changeScenario({priceBook: "onprem", prices}, `Using the server from ${fileName}.`)
+      const {form, readServer} = createServerForm(quote.server);
+      const apply = () => {
+        const prices = {...scenario.prices, ...toPriceOverrides(readServer())};
+        // A server that was chosen earlier would take precedence over these prices.
+        changeScenario({priceBook: "onprem", prices, server: undefined}, `Using the server from ${fileName}.`);
       };
+      return {totals: quote.summary, form, layout: quote.layout, notes: [...quote.notes, ...notes], apply};
     }
   });
+}
+
+const serverFields = [
+  {key: "usd", label: "Price (USD)", min: 1, max: MAX_SERVER_USD, step: "any"},
+  {key: "cores", label: "Cores", ...serverPartRanges.cores, step: "1"},
+  {key: "memoryGiB", label: "RAM (GiB)", ...serverPartRanges.memoryGiB, step: "1"},
+  {key: "diskTB", label: "SSD (TB)", ...serverPartRanges.diskTB, step: "any"}
+] as const;
+
+/** Creates the inputs in which the user corrects the proposed server, or enters one if the quote is ambiguous. */
+function createServerForm(server: PricedServer | undefined) {
+  const fields = serverFields.map(({key, label, min, max, step}) => ({
+    key,
+    label,
+    input: html<HTMLInputElement>`<input type="number" required min=${min} max=${max} step=${step} value=${server?.[key] ?? ""}>`
+  }));
+  const form = html<HTMLFormElement>`<form class="quoted-server">
+    <p>${server ? "Check" : "Enter"} the values for one server.</p>
+    ${fields.map(({label, input}) => html`<label>${label}${input}</label>`)}</form>`;
+  const readServer = () =>
+    Object.fromEntries(fields.map(({key, input}) => [key, input.valueAsNumber])) as Record<keyof PricedServer, number>;
+  return {form, readServer};
 }

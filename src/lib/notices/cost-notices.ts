@@ -152,13 +152,19 @@ function checkProviderMismatch({plan: {scenario}, cost: {priceBook}, catalog}: P
   return createNotice(catalog, `provider-prices/${priceBook === "onprem" ? "onprem" : "cloud"}`, params);
 }
 
-function checkDefaultedRegions({cost: {places}, catalog}: PriceCheckInput) {
+function checkDefaultedRegions({cost: {places}, plan, catalog}: PriceCheckInput) {
   const unplaced = places.filter(({origin}) => origin === "default");
   const [first] = unplaced;
   if (!first) return undefined;
   const {priceRegion, place} = first;
-  const params = {regions: unplaced.map(({region}) => region), priceRegion, place};
-  return createNotice(catalog, "price-region", params, {level: places.length > 1 ? "warning" : "info"});
+  const regions = unplaced.map(({region}) => region);
+  const unknown = plan.scenario.regions.flatMap(
+    (region) => (regions.includes(region.name) && region.priceRegion) || []
+  );
+  const params = {regions, unknown: unique(unknown), priceRegion, place};
+  return createNotice(catalog, "price-region", params, {
+    level: places.length > 1 || unknown.length ? "warning" : "info"
+  });
 }
 
 /** Reports regions that the price book lacks, and that therefore use the prices of the nearest region. */

@@ -119,6 +119,7 @@ export function describeExistingHostCapacityCheck(
     inAll,
     region,
     isUniform,
+    isDiskUnknown: free.storageGB === null,
     lack,
     more,
     usd: more * usd

@@ -106,14 +106,15 @@ const shortLabels: Readonly<Record<string, string>> = {
   memoryGiB: "RAM (GiB)",
   diskTB: "Disk (TB)",
   usedPercent: "Used (%)",
-  cpuPercent: "CPU (%)"
+  cpuPercent: "CPU (%)",
+  diskPercent: "Disk (%)"
 };
 
 /** The form for hypervisor hosts that also run other VMs. */
 export const existingHostsForm: SettingFormDefinition = {
   ...hostsForm,
   layout: "table",
-  hint: () => "Sizes are per host. Enter CPU utilization only if it differs from that of RAM and disk.",
+  hint: () => "Sizes are per host. Enter CPU or disk utilization only if it differs from that of RAM.",
   columns: (context, rows, index) =>
     hostsForm.columns(context, rows, index).map((column) => ({
       ...column,

@@ -201,8 +201,5 @@ export const inventoryColumnAliasesRowSchema = createRowSchemaWithCitation({
   keptAt: alternativesSchema
 });
 
-/**
- * A table row for a regular expression that recognizes a line item in a vendor's price quote. Patterns for hardware
- * sizes capture a count and a size per unit.
- */
+/** A table row for a regular expression that recognizes one kind of item in a vendor's quote, such as an SSD. */
 export const vendorQuoteLineItemRegexSchema = z.strictObject({id: textCellSchema, pattern: textCellSchema});

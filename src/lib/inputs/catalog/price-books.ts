@@ -1,7 +1,14 @@
 // Defines what a price book contains, which price books exist, and the checks for outdated or inconsistent prices.
 
 import {group} from "d3-array";
-import type {CostAssumptionRow, InstanceTypeRow, PriceRegionRow, PriceRow, VolumeTypeRow} from "./price-schemas.js";
+import type {
+  CostAssumptionRow,
+  InstanceTypeRow,
+  PriceRegionRow,
+  PriceRow,
+  UnpricedRegionRow,
+  VolumeTypeRow
+} from "./price-schemas.js";
 
 /**
  * The display names of the price books, as in "the AWS price book" or "the on-premises price book". To add a cloud, add
@@ -76,6 +83,8 @@ export interface PriceBook {
   readonly regions: readonly PriceRegionRow[];
   /** The regions of all other clouds, used to map a region from another cloud to the nearest one in this price book. */
   readonly places?: readonly PriceRegionRow[];
+  /** The regions of all clouds that have no built-in prices. */
+  readonly unpricedRegions?: readonly UnpricedRegionRow[];
   readonly shapes: readonly InstanceTypeRow[];
   readonly volumes: readonly VolumeTypeRow[];
   /** The virtual machine prices, with one row per region, instance type and commitment term. */
@@ -91,6 +100,8 @@ export interface PriceBook {
 
 export const priceTableNames = ["regions", "shapes", "volumes", "instances", "services", "host", "traffic"] as const;
 export type PriceTableName = (typeof priceTableNames)[number];
+
+export const UNPRICED_REGIONS_FILE = "prices/unpriced-regions.csv";
 
 /** Returns the path of a price book's table, relative to data/. */
 export function getPriceTablePath(book: PriceBookId, table: PriceTableName): string {

@@ -90,6 +90,13 @@ export const volumeTypeSchema = createRowSchemaWithCitationAndNote({
   asOf: nullableCellSchema(dateCellSchema)
 });
 
+/** A table row for a cloud region that has no built-in prices. Its ID is the cloud and the region, as in "azure/uksouth". */
+export const unpricedRegionSchema = createRowSchemaWithCitation({
+  place: textCellSchema,
+  latitude: signedNumberCellSchema,
+  longitude: signedNumberCellSchema
+});
+
 export const priceRegionSchema = createRowSchemaWithCitation({
   region: textCellSchema,
   place: textCellSchema,
@@ -119,5 +126,6 @@ export const costAssumptionRowSchema = createRowSchemaWithCitation({
 export type PriceRow = z.infer<typeof priceRowSchema>;
 export type InstanceTypeRow = z.infer<typeof instanceTypeSchema>;
 export type VolumeTypeRow = z.infer<typeof volumeTypeSchema>;
+export type UnpricedRegionRow = z.infer<typeof unpricedRegionSchema>;
 export type PriceRegionRow = z.infer<typeof priceRegionSchema>;
 export type CostAssumptionRow = z.infer<typeof costAssumptionRowSchema>;

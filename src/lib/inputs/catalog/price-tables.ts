@@ -10,7 +10,8 @@ import {
   type PriceBook,
   type PriceBookId,
   type PriceTableName,
-  priceTableNames
+  priceTableNames,
+  UNPRICED_REGIONS_FILE
 } from "./price-books.js";
 import {
   costAssumptionRowSchema,
@@ -19,6 +20,7 @@ import {
   type PriceRow,
   priceRegionSchema,
   priceRowSchema,
+  unpricedRegionSchema,
   volumeTypeSchema
 } from "./price-schemas.js";
 import {type DataFileReader, findBrokenReferences, parseDataTable, throwIfValidationErrors} from "./read-table.js";
@@ -154,18 +156,20 @@ function findUnorderedBounds(file: string, rows: PriceBook["host"]): string[] {
  */
 export async function loadPriceBook(id: PriceBookId, read: DataFileReader): Promise<PriceBook> {
   const texts: string[] = [];
-  const readPriceTable = <T extends z.ZodType<{id: string}>>(book: PriceBookId, name: PriceTableName, row: T) => {
-    const file = getPriceTablePath(book, name);
+  const readFile = <T extends z.ZodType<{id: string}>>(file: string, row: T) => {
     const text = read(file);
     texts.push(`${file}\n${text}`);
     return parseDataTable(file, text, row);
   };
+  const readPriceTable = <T extends z.ZodType<{id: string}>>(book: PriceBookId, name: PriceTableName, row: T) =>
+    readFile(getPriceTablePath(book, name), row);
 
   const isCloud = id !== "onprem";
   const otherClouds = isCloud ? cloudProviders.filter((cloud) => cloud !== id) : [];
   const tables = {
     regions: isCloud ? readPriceTable(id, "regions", priceRegionSchema) : [],
     places: otherClouds.flatMap((other) => readPriceTable(other, "regions", priceRegionSchema)),
+    unpricedRegions: isCloud ? readFile(UNPRICED_REGIONS_FILE, unpricedRegionSchema) : [],
     shapes: isCloud ? readPriceTable(id, "shapes", instanceTypeSchema) : [],
     volumes: isCloud ? readPriceTable(id, "volumes", volumeTypeSchema) : [],
     instances: isCloud ? readPriceTable(id, "instances", priceRowSchema) : [],

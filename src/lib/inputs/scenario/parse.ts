@@ -624,9 +624,9 @@ function findRegionProblem({name, share, priceRegion}: RegionInput): string | un
   if (name === GLOBAL_REGION) return `must not use the name "${GLOBAL_REGION}", which is reserved for the global tier`;
   if (share !== undefined && !(share > 0 && share <= 1))
     return `${SHARE_REQUIREMENT}, got ${share} for ${JSON.stringify(name)}`;
-  if (priceRegion === undefined || (/^[\w.-]+$/.test(priceRegion) && priceRegion.length <= MAX_NAME_LENGTH))
+  if (priceRegion === undefined || (/^[\p{L}\w.() -]+$/u.test(priceRegion) && priceRegion.length <= MAX_NAME_LENGTH))
     return undefined;
-  return `must have price regions that contain only letters, digits, periods, hyphens and underscores, such as us-east-1, got ${JSON.stringify(priceRegion)}`;
+  return `must have price regions that contain only letters, digits, spaces, parentheses, periods, hyphens and underscores, such as us-east-1, got ${JSON.stringify(priceRegion)}`;
 }
 
 function findShareProblem(regions: readonly RegionInput[]): string | undefined {

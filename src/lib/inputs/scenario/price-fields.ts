@@ -100,13 +100,17 @@ export const priceFields = {
     "Hosts and prices",
     "Existing hosts",
     {
-      ...defineNumberMapConstraints(["hosts", "cores", "memoryGiB", "diskTB", "usedPercent", "cpuPercent"], 100_000),
+      ...defineNumberMapConstraints(
+        ["hosts", "cores", "memoryGiB", "diskTB", "usedPercent", "cpuPercent", "diskPercent"],
+        100_000
+      ),
       entryUnits: {
         hosts: ["hosts", /^(?:hosts?|servers?|nodes?|)$/i],
         cores: ["cores", /^cores?(?: each)?$/i],
         ...memoryAndDiskUnits,
         usedPercent: ["% used", /^%(?: (?:used|full))?$/i],
-        cpuPercent: ["% CPU used", /^%(?: of)? CPU(?: used)?$/i]
+        cpuPercent: ["% CPU used", /^%(?: of)? CPU(?: used)?$/i],
+        diskPercent: ["% disk used", /^%(?: of)? disk(?: used)?$/i]
       },
       example: "4 x 64 cores, 512 GiB, 60% used",
       sizes: 10

@@ -221,8 +221,8 @@ function findExistingHostsProblem({ownHosts = {}, free = {}}: ScenarioInput): Fi
 
   const sizes = listHostTypes(ownHosts).map(({spec}) => spec);
   const [message] = sizes.flatMap((size, index) => {
-    const {hosts = 0, usedPercent = 0, cpuPercent = 0} = size;
-    const used = Math.max(usedPercent, cpuPercent);
+    const {hosts = 0, usedPercent = 0, cpuPercent = 0, diskPercent = 0} = size;
+    const used = Math.max(usedPercent, cpuPercent, diskPercent);
     if (hosts < 1 || !Number.isInteger(hosts)) return `must specify a whole number of hosts (at least 1), got ${hosts}`;
     if (used > 100) return `must have a utilization of at most 100%, got ${used}%`;
     const missingProperty = sizes.flatMap(Object.keys).find((name) => size[name] === undefined);

@@ -25,7 +25,7 @@ export const MAX_SERVER_COUNT = 10_000;
 export const MAX_SERVER_USD = 10_000_000;
 const EXAMPLE = "R660=32x512:7.68TB@16000";
 
-const partRanges = {
+export const serverPartRanges = {
   cores: {min: 1, max: 1_024, unit: "cores"},
   memoryGiB: {min: 8, max: 32_768, unit: "GiB of RAM"},
   diskTB: {min: 0.1, max: 2_000, unit: "TB of SSD"}
@@ -54,7 +54,7 @@ export function parseServerSpec(text: string): ServerSpec | Problem {
   }
 
   for (const key of serverParts) {
-    const {min, max, unit} = partRanges[key];
+    const {min, max, unit} = serverPartRanges[key];
     const amount = size[key] ?? min;
     if (amount < min || amount > max) return {problem: `must have from ${min} to ${max} ${unit}, got ${amount}`};
   }

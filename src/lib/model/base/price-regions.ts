@@ -8,6 +8,7 @@ import type {PriceRegionRow} from "../../inputs/catalog/price-schemas.js";
 import type {Region} from "../../inputs/scenario/field-kinds.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
+import {locateRegion} from "./region-names.js";
 
 /**
  * Returns the price book region, such as us-east-1, whose prices apply to a named region of the scenario, or
@@ -36,19 +37,6 @@ export interface FleetToPriceRegionMapping {
   readonly origin: PriceRegionOrigin;
 }
 
-const continents: Readonly<Record<string, PriceRegionRow["continent"]>> = {
-  us: "north-america",
-  usa: "north-america",
-  na: "north-america",
-  america: "north-america",
-  eu: "europe",
-  europe: "europe",
-  emea: "europe",
-  ap: "asia",
-  apac: "asia",
-  asia: "asia"
-};
-
 const EARTH_RADIUS_KM = 6_371;
 
 /** The haversine formula for the distance in km between two points, given their coordinates in degrees. */
@@ -65,8 +53,7 @@ export const greatCircleDistanceFormula: Formula = {
 };
 
 /**
- * Chooses the price book region for a region of the fleet. Returns `undefined` if the region sets a `priceRegion` that
- * is not recognized.
+ * Chooses the price book region for a region of the fleet. Returns `undefined` if the book has no regions.
  */
 export function mapToPriceRegion({name, priceRegion}: Region, book: PriceBook): FleetToPriceRegionMapping | undefined {
   return findPlaceCached(book, name, priceRegion);
@@ -103,47 +90,16 @@ function findPlace(
   const exactMatch = book.regions.find(({region}) => region === priceRegion);
   if (exactMatch) return at(exactMatch, "set");
 
-  const named = findPlaceByName(priceRegion ?? name, [...book.regions, ...(book.places ?? [])]);
-  const priced = named && (book.regions.includes(named) ? named : findNearestByCoordinates(named, book.regions));
-  if (priceRegion !== undefined) return at(priced, "nearest");
-  if (!priced) return at(book.regions.find(({isDefault}) => isDefault) ?? book.regions[0], "default");
-  return at(priced, isDifferentRegion(name, priced) ? "nearest" : "name");
-}
+  const located = locateRegion(priceRegion ?? name, book);
+  if (!located) return at(book.regions.find(({isDefault}) => isDefault) ?? book.regions[0], "default");
 
-/**
- * Returns whether a name such as us-west-1 denotes a cloud region other than the given one. A zone such as us-east-1a
- * counts as its region.
- */
-function isDifferentRegion(name: string, {region}: PriceRegionRow): boolean {
-  return /\d/.test(name) && !normalizeName(name).startsWith(region);
-}
+  const {location, match} = located;
+  const own = book.regions.find(({region}) => region === location.region);
+  if (own && match !== "similar") return at(own, priceRegion === undefined ? "name" : "set");
 
-/**
- * Finds the cloud region that a name refers to. The name may be a region, with or without its number, a city or a
- * continent.
- */
-function findPlaceByName(name: string, places: readonly PriceRegionRow[]): PriceRegionRow | undefined {
-  const normalized = normalizeName(name);
-  const continentNamed = inferContinent(normalized);
-  return (
-    places.find(({region}) => region === normalized) ??
-    places.find(({region}) => withoutNumber(region) === withoutNumber(normalized)) ??
-    places.find(({place}) => place.toLowerCase().replaceAll(" ", "-") === normalized) ??
-    places.find(({continent}) => continent === continentNamed)
-  );
-}
-
-const normalizeName = (name: string) => name.trim().toLowerCase().replaceAll(/[ _.]/g, "-");
-
-/** Infers the continent from a name such as "apac", or from the prefix of a cloud region such as "ap-south-1". */
-function inferContinent(normalized: string): PriceRegionRow["continent"] | undefined {
-  const first = /^([a-z]+)(-[a-z]+)+-?\d+$/.exec(normalized)?.[1] ?? normalized;
-  return Object.hasOwn(continents, first) ? continents[first] : undefined;
-}
-
-/** Strips the number and zone from a region name: "us-east-1a" becomes "us-east", and "eastus2" becomes "eastus". */
-function withoutNumber(region: string): string {
-  return region.replace(/-?\d+(-?[a-z])?$/, "");
+  const nearest = own ?? findNearestByCoordinates(location, book.regions);
+  const isSameCity = match === "place" && priceRegion === undefined && nearest?.place === location.place;
+  return at(nearest, isSameCity ? "name" : "nearest");
 }
 
 type Place = Pick<PriceRegionRow, "latitude" | "longitude">;

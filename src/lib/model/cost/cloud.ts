@@ -65,10 +65,7 @@ export function priceCloudResources(plan: PlanForPricing, pricing: PricingContex
 }
 
 function priceLine(line: TraceableBomLine, plan: PlanForPricing, pricing: PricingContext): Partial<CloudCost>[] {
-  const priceRegion = findPriceRegion(line.region, pricing);
-  if (priceRegion === undefined)
-    return [reportUnpriced(line, "regions", "place", {known: pricing.book.regions[0]?.region}, pricing)];
-
+  const priceRegion = findPriceRegion(line.region, pricing) ?? line.region;
   const ifPriced = (item: string, lines: readonly TraceableCostLine[]) =>
     findPriceTiers(pricing.book, priceRegion, item).length
       ? {lines}
@@ -274,8 +271,7 @@ function reportUnpriced(
   const {book, scenario, catalog} = pricing;
   // The global tier runs in the first region.
   const region = line.region === GLOBAL_REGION ? (scenario.regions[0]?.name ?? line.region) : line.region;
-  const named = scenario.regions.find(({name}) => name === region)?.priceRegion;
-  const lineParams = {line: line.id, region, named, book: book.customName || book.id};
+  const lineParams = {line: line.id, region, book: book.customName || book.id};
   const message = formatMessage(catalog, `unpriced/${id}`, {...lineParams, ...params});
   return {unpriced: [{lineId: line.id, region: line.region, field, message}]};
 }

@@ -30,7 +30,15 @@ export function getListedHosts(region: string, pricing: PricingContext): ListedH
  * the price book. The price is that of the cheapest server model that is at least as large.
  */
 function buildExistingHostGroup(
-  {hosts = 0, usedPercent = 0, cpuPercent = usedPercent, cores, memoryGiB, diskTB}: NameToNumberMap,
+  {
+    hosts = 0,
+    usedPercent = 0,
+    cpuPercent = usedPercent,
+    diskPercent = usedPercent,
+    cores,
+    memoryGiB,
+    diskTB
+  }: NameToNumberMap,
   pricing: PricingContext
 ) {
   const sizes = {"onprem/cores": cores, "onprem/memory-gib": memoryGiB, "onprem/disk-tb": diskTB};
@@ -53,7 +61,7 @@ function buildExistingHostGroup(
 
   return {
     hosts,
-    usedPercent: {cores: cpuPercent, memoryGiB: usedPercent, diskGB: usedPercent},
+    usedPercent: {cores: cpuPercent, memoryGiB: usedPercent, diskGB: diskPercent},
     hasDisk: diskTB !== undefined,
     installed,
     allocatable,

@@ -18,7 +18,8 @@ const hostColumns = [
   {name: "memoryGiB", label: "RAM per host (GiB)", min: 0, max, unit: "GiB"},
   {name: "diskTB", label: "Disk per host (TB)", min: 0, max, unit: "TB"},
   {name: "usedPercent", label: "Utilization (%)", min: 0, max: 100, unit: "%"},
-  {name: "cpuPercent", label: "CPU utilization (%)", min: 0, max: 100, unit: "%"}
+  {name: "cpuPercent", label: "CPU utilization (%)", min: 0, max: 100, unit: "%"},
+  {name: "diskPercent", label: "Disk utilization (%)", min: 0, max: 100, unit: "%"}
 ];
 
 export const hostsForm: SettingFormDefinition = {
