@@ -67,6 +67,10 @@ describe("the model, compared with public reports from production,", () => {
     });
   }
 
+  test.each(["kubeone-autoscaler", "thanos-query-incident"])("shows that %s used more memory than planned", (id) => {
+    expect(reports.find((row) => row.id === `report-${id}`)?.errorPercent).toBeLessThan(0);
+  });
+
   // These reports set the high estimates, so they guard against regressions but are not independent checks.
   test.each([
     "argo-repo-server-185",

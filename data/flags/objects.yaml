@@ -444,6 +444,18 @@
         code: not-shardable
         message: "((deployment)) cannot be sharded: ((inShards)).((if shards:  A single instance serves all ((shards)) shards.))"
         source: ((source))
+    - ((if maxPods)):
+        level: note
+        code: pod-limit
+        message: "The plan assumes ((maxPods)) pods per node. On management nodes that these files do not create, set the kubelet's maxPods to ((maxPods)), with a /((nodeMask)) pod range per node."
+    - ((if lacksPodRanges)):
+        level: warning
+        code: pod-network-too-small
+        message: "The /16 pod network has too few /((nodeMask)) ranges for the management cluster's nodes. Enlarge it before you create the cluster."
+    - ((if exceedsNkpPods)):
+        level: warning
+        code: pod-limit-too-high
+        message: "NKP gives each node a /24 pod range, which is too small for ((maxPods)) pods. Set rule/node-pods to 250 or less."
     - ((if uncovered)):
         level: note
         code: provider-not-covered

@@ -86,6 +86,7 @@
 
 - {id: etcd-metrics, component: etcd, name: --listen-metrics-urls, value: "http://0.0.0.0:((port))", why: "kubeadm sets 127.0.0.1, which Prometheus cannot scrape. This address serves only metrics", source: kubernetes}
 - {id: controller-manager-address, component: kube-controller-manager, name: --bind-address, value: 0.0.0.0, why: &opened "kubeadm overrides the default with 127.0.0.1, which Prometheus cannot scrape, so the plan sets 0.0.0.0. The metrics endpoint requires a token", source: kubernetes}
+- {id: node-pod-range, when: nodeMask, component: kube-controller-manager, name: --node-cidr-mask-size, value: ((nodeMask)), why: "Two addresses for each pod that the plan allows on a node, so that addresses are not reused at once. Calico ignores this range and adds address blocks as needed", source: kubernetes}
 - {id: scheduler-address, when: isFlag, component: kube-scheduler, name: --bind-address, value: 0.0.0.0, why: *opened , source: kubernetes}
 
 - {id: external-endpoints, component: kubeadm, name: etcd.external.endpoints, value: ((endpoints)), why: One endpoint per etcd member. Replace the placeholders with your addresses, source: kubernetes}

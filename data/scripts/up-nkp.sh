@@ -79,4 +79,5 @@ done
 "${apply[@]}" -f management
 ((if hasPlatformCharts)) ./platform.sh
 ((snapshotTarget))
+((if podLimit)) ((podLimit))
 echo "The management cluster is set up. To use it, run: export KUBECONFIG=$kubeconfig. Next: ./cluster.sh NAME"

@@ -70,7 +70,8 @@ export function addFileImportButton(
 
   const show: ScenarioFieldControl["show"] = (context) => {
     const {scenario} = context;
-    scenarioInput = context.input;
+    // The site always shows a provider, even if it is the default.
+    scenarioInput = {provider: context.scenario.provider, ...context.input};
     if (JSON.stringify(scenario[key]) !== lastValue) message.replaceChildren();
     lastValue = JSON.stringify(scenario[key]);
     input.show(context);

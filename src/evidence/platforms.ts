@@ -32,3 +32,10 @@ export function predictPlatformGB({platform}: Plan): LowLikelyHigh {
   const {low, plan: likely, high} = requireDefined(part, "vendor platform").memoryGiB;
   return toGB({low, likely, high});
 }
+
+/** Returns the memory of all Cluster Autoscaler pods. */
+export function predictAutoscalerMiB({platform}: Plan): LowLikelyHigh {
+  const part = platform?.parts.find(({id}) => id === "nkp-autoscaler");
+  const {low, plan: likely, high} = requireDefined(part, "Cluster Autoscaler").memoryGiB;
+  return multiply({low, likely, high}, 1_024);
+}

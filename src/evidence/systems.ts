@@ -16,9 +16,9 @@ import {
 } from "../lib/model/demand/demand.js";
 import {plan} from "../lib/model/plan/plan.js";
 import {constant, demandIn, findController, type Measured, predict, requireDefined} from "./measured.js";
-import {predictOperatorObjectsMB, predictPlatformGB, predictRepoServerGB} from "./platforms.js";
+import {predictAutoscalerMiB, predictOperatorObjectsMB, predictPlatformGB, predictRepoServerGB} from "./platforms.js";
 import type {FieldReport, Reference} from "./tables.js";
-import {predictMetricsStackGiB, predictUnshardedStoreGB} from "./thanos.js";
+import {predictMetricsStackGiB, predictQuerierGiB, predictUnshardedStoreGB} from "./thanos.js";
 
 const MIB_PER_GIB = 1_024;
 const MB_PER_MIB = 1.048576;
@@ -272,6 +272,10 @@ function predictReport(
       return demandIn(planned()).apiServerMemoryGB;
     case "etcd-database":
       return demandIn(planned()).etcdDbMB;
+    case "autoscaler-memory":
+      return predictAutoscalerMiB(planned());
+    case "thanos-query-memory":
+      return predictQuerierGiB(planned(), catalog);
     case "fleet-prometheus-memory":
       return demandIn(planned()).prometheusMemoryGB;
     case "prometheus-disk":

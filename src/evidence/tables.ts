@@ -129,6 +129,8 @@ const fieldReportRow = createRowSchemaWithCitationAndNote({
     "api-server-cpu",
     "api-server-memory",
     "etcd-database",
+    "autoscaler-memory",
+    "thanos-query-memory",
     "fleet-prometheus-memory",
     "prometheus-disk"
   ]),

@@ -196,3 +196,10 @@ export function predictMetricsStackGiB({bill, demand}: Plan, catalog: Catalog): 
     .map(({total: {memoryGiB}}) => multiply({...memoryGiB, likely: memoryGiB.plan}, rule("thanos-pod-share") / 100));
   return predict(sumFormula, prometheus, ...thanosPods);
 }
+
+/** Returns the memory that a Thanos Query instance has for its pods. */
+export function predictQuerierGiB({bill}: Plan, catalog: Catalog): LowLikelyHigh {
+  const line = bill.find(({role}) => role === "thanos-query");
+  const {low, plan: likely, high} = requireDefined(line, "Thanos Query").memoryGiB;
+  return multiply({low, likely, high}, getModelParameterRow(catalog, "thanos-pod-share").value / 100);
+}

@@ -142,7 +142,8 @@ export const toolOutputFormatsByFileKind: Readonly<Record<InventoryFileKind, rea
     {
       name: "openstack hypervisor list --long",
       signatures: [["Hypervisor Hostname"]],
-      columns: {"Hypervisor Hostname": "name", vCPUs: "threads"}
+      // Nova reports ephemeral disks, not the storage that volumes use.
+      columns: {"Hypervisor Hostname": "name", vCPUs: "threads", free_disk_gb: "ignore"}
     },
     {
       name: "pvesh get /nodes",

@@ -78,7 +78,8 @@ async function readAzure(request: PriceListRequest): Promise<CloudListPrice[]> {
       url = nextPage(asString((response as Json).NextPageLink), address);
     }
   }
-  return keepLatest(prices);
+  // A price that took effect years ago is still current on the day of the download.
+  return keepLatest(prices).map((price) => ({...price, asOf: request.today}));
 }
 
 /**

@@ -23,7 +23,7 @@ const GIB = 2 ** 30;
 describe("quote prices", () => {
   const readPrice = (headings: string, cells: string, columns = {}) =>
     parseVendorQuote(`Description,Qty,${headings}\nServer with 32 cores,4,${cells}`, book, operations, {columns})
-      ?.prices["onprem/server-usd"];
+      ?.server?.usd;
 
   test.each([
     ["Unit List Price,Unit Net Price,Disc(%),Extended Net Price", "10000,6000,40,24000"],

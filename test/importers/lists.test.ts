@@ -147,23 +147,24 @@ const aws = await priceBook("aws");
 describe("vendor quote import", () => {
   const header = "Description,Qty,Unit price\n";
 
-  test("sums a server's chassis, memory and SSD prices and ignores unrelated items", () => {
+  test("sums all hardware, less the discount", () => {
     const parts = [
       '"PowerEdge R760, 2x Xeon 6430 32C",2,9000',
       "Server memory 16\u00a0x\u00a032GB,2,2000",
       "960GB SSD,4,300"
     ];
     const others = ["25 Gb SFP28 NIC,2,400", "12 TB HDD,8,250", "Server rails,2,90", "Discount,1,-500", ",,Total"];
-    expect(parseVendorQuote(header + [...parts, ...others].join("\n"), aws, operations)?.prices).toEqual({
-      "onprem/server-usd": 11_000,
-      "onprem/cores": 64,
-      "onprem/memory-gib": 512
+    expect(parseVendorQuote(header + [...parts, ...others].join("\n"), aws, operations)?.server).toEqual({
+      usd: 9_000 + 2_000 + 600 + 400 + 1_000 + 90 - 250,
+      cores: 64,
+      memoryGiB: 512,
+      diskTB: 1.92
     });
   });
 
   test("suggests the matching price ID if the vendor quote names a cloud instance type", () => {
     const {id, item} = aws.instances[0] ?? {};
-    expect(parseVendorQuote(`${header}EC2 ${item},1,0.2`, aws, operations)?.lines[1]).toContain(id);
+    expect(parseVendorQuote(`${header}EC2 ${item},1,0.2`, aws, operations)?.notes[0]).toContain(id);
   });
 
   test.each([
@@ -175,7 +176,7 @@ describe("vendor quote import", () => {
     "Description,Unit price,Total (EUR)\nServer,8000,8000"
   ])("converts the prices in %j to USD only if the user set an exchange rate for that currency", (text) => {
     const read = (currency: Record<string, number>) => parseVendorQuote(text, aws, operations, {scenario: {currency}});
-    expect(read({EUR: 0.8})?.prices).toEqual({"onprem/server-usd": 10_000});
+    expect(read({EUR: 0.8})?.server?.usd).toBe(10_000);
     expect(() => read({})).toThrow("priced in EUR");
     expect(() => read({JPY: 150})).toThrow("priced in EUR");
   });
@@ -186,7 +187,7 @@ describe("vendor quote import", () => {
 
   test("does not mistake a support contract for the server", () => {
     const text = `${header}PowerEdge R760,3,9000\nProSupport for server,1,12000`;
-    expect(parseVendorQuote(text, aws, operations)?.prices).toEqual({"onprem/server-usd": 9_000});
+    expect(parseVendorQuote(text, aws, operations)?.server?.usd).toBe(9_000);
   });
 
   test("does not mistake a price book CSV for a vendor quote", () => {

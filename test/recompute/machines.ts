@@ -35,6 +35,7 @@ interface Need {
   readonly storageGB: number;
   readonly iops: number | null;
   readonly writeMBps?: number | undefined;
+  readonly recoveryMBps?: number | undefined;
   readonly latencyMs: number | null;
   readonly critical: boolean;
 }
@@ -133,7 +134,7 @@ function requirements(line: PlanBomLine, bound: Bound, parts: number): Need {
     memoryGiB: line.memoryGiB[bound] / parts,
     storageGB: line.storageGB[bound] / parts,
     iops: line.iops === null ? null : line.iops / parts,
-    writeMBps: (line.writeMBps ?? 0) / parts,
+    writeMBps: Math.max(line.writeMBps ?? 0, line.recoveryMBps ?? 0) / parts,
     latencyMs: line.latencyMs,
     critical: isCritical(line)
   };
@@ -266,7 +267,8 @@ function volumeFor(
     return block(tables.tiers(region, `${name}/disk`)[0], 1);
   }
   const grown = perGiB && iops > included ? Math.ceil((volume.iopsBy === "size" ? iops - included : iops) / perGiB) : 0;
-  const size = Math.max(requestedGiB, number(volume, "minGiB"), grown);
+  let size = Math.max(requestedGiB, number(volume, "minGiB"), grown);
+  while (size % 10 && !Number.isInteger(Math.log2(size))) size++;
   if (size > number(volume, "maxGiB")) return undefined;
   const capacity = block(tables.tiers(region, `${name}/capacity`)[0], size);
   if (!capacity || volume.iopsBy === "size") {

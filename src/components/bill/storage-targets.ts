@@ -1,6 +1,7 @@
 // Renders the requirements of each disk next to the guide's targets and the cloud's limits, and the etcd settings.
 
 import {
+  describeGoverningEtcdTarget,
   findRecoveryThroughputTarget,
   findScalingGuideDiskTargets,
   isComparedWithScalingGuide,
@@ -49,8 +50,9 @@ export function renderDiskRequirementsTable({plan, catalog}: PlanRenderContext):
   const guideTier = getScaleTierLabel(guide.scaleTier, catalog);
   const disks = listDiskRequirements(plan);
   const showsGuide = isComparedWithScalingGuide(plan);
-  const rows = disks.map(({line, name, tier, count, sizeGiB}) => ({
+  const rows = disks.map(({line, name, tier, region, count, sizeGiB}) => ({
     Tier: el("span", "", tier && el("i", `swatch tier-${tier}`), name),
+    ...(plan.scenario.regions.length > 1 && {Region: region}),
     Volumes: count,
     "Size (GiB)": renderExplainableNumber(sizeGiB, getPerDiskGiBExplanationPath(line.id)),
     Type: line.storageClass || "Any",
@@ -69,7 +71,7 @@ export function renderDiskRequirementsTable({plan, catalog}: PlanRenderContext):
     "div",
     "",
     renderTable("Requirements per volume", rows, {hideCaption: true, initialRows: rows.length}),
-    showsGuide && hasEtcd && fallback && el("p", "footnote", fallback)
+    showsGuide && hasEtcd && el("p", "footnote", `etcd: ${describeGoverningEtcdTarget(plan)}. `, fallback)
   );
 }
 

@@ -6,13 +6,13 @@ import {getRowById} from "../inputs/catalog/lookup.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import type {Notice} from "../model/base/bill.js";
 import {isInfeasibleOnAnyHosts} from "../model/evaluation/violations.js";
-import type {PlanOrigin} from "../model/plan/plan.js";
-import {getPlanOrigin, plan} from "../model/plan/plan.js";
+import {getPlanOrigin, type PlanOrigin, plan} from "../model/plan/plan.js";
 import type {Plan, TraceablePlan} from "../model/plan/values.js";
 import {buildPriceWarningsAndNotes} from "./cost-notices.js";
 import {buildOverriddenSettingNotices} from "./ignored-inputs.js";
 import {createNotice} from "./notice.js";
 import {buildUnusedHardwareNotices} from "./owned-notices.js";
+import {buildPodLimitNotices} from "./pod-limit.js";
 import {buildPoolNotices} from "./pool-notices.js";
 import {buildServerNotices, choosesServers} from "./server-notices.js";
 import {buildPlanNotices, sortWarningsFirst} from "./sizing-notices.js";
@@ -27,7 +27,14 @@ export const listWarnings = (plan: AnyPlan): readonly Notice[] => buildWarnings(
 
 const buildNotices = memoize(({planned, sizing, catalog, evaluator}: PlanOrigin): readonly Notice[] =>
   withEvaluator(evaluator, () =>
-    addPricedNotices(addBenchmarkLimitNotices(buildPlanNotices(planned, sizing), planned, catalog), planned, catalog)
+    addPricedNotices(
+      [
+        ...addBenchmarkLimitNotices(buildPlanNotices(planned, sizing), planned, catalog),
+        ...buildPodLimitNotices(planned, catalog)
+      ],
+      planned,
+      catalog
+    )
   )
 );
 

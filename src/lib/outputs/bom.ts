@@ -73,8 +73,8 @@ export function buildCostNoteColumn(purchases: readonly Purchase[]): ColumnDefin
   return {"Cost note": describe};
 }
 
-function describePurchaseCost({kind, unitPrice}: Purchase): string[] {
-  if (unitPrice === undefined) return ["Not priced"];
+function describePurchaseCost({kind, unitPrice, includedWith}: Purchase): string[] {
+  if (unitPrice === undefined) return includedWith ? [] : ["Not priced"];
   return kind === "management-license" || kind === "workload-license"
     ? []
     : ["See the Order columns for the price, which the other cost columns divide among the rows below"];

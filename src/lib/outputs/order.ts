@@ -375,7 +375,14 @@ function buildNoteRows(
  */
 function buildLicenseRows(license: LicensePurchase, termMonths: number, texts: OrderTexts): PurchaseOrderRow[] {
   const {kind, name, specification, unit, owned, required, forGrowth, monthly, costLines} = license;
-  const params = {name, specification, unit, termMonths, isHypervisor: kind === "hypervisor-license"};
+  const params = {
+    name,
+    specification,
+    unit,
+    termMonths,
+    includedWith: license.includedWith,
+    isHypervisor: kind === "hypervisor-license"
+  };
   const today = {
     list: "order",
     ...renderItemText(texts, "list/license", params),

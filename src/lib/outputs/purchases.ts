@@ -21,9 +21,10 @@ export function getPurchasesTitle(purchases: readonly Purchase[]): string {
   return purchases.some(isHardwarePurchase) ? "Servers and licenses" : "Licenses";
 }
 
-/** Formats a purchase's cost as "$64,000 upfront", "$2,042/month" or "Not priced". */
+/** Formats a purchase's cost as "$64,000 upfront", "$2,042/month", "Included" or "Not priced". */
 export function formatPurchaseCost(purchase: Purchase, currency: Currency): string {
   if (isHardwarePurchase(purchase)) return `${formatUsdInCurrency(purchase.upfront, currency)} upfront`;
+  if (purchase.includedWith) return "Included";
   return purchase.unitPrice === undefined ? "Not priced" : `${formatUsdInCurrency(purchase.monthly, currency)}/month`;
 }
 
@@ -91,7 +92,10 @@ export function definePurchaseSheet(
       [unitAnnual]: (row) => convert(!isHardwarePurchase(row) && row.unitPrice),
       [management]: (row) => convert(row.kind !== "workload-license" && getMonthly(row)),
       [workload]: (row) => convert(row.kind === "workload-license" && getMonthly(row)),
-      Notes: (row) => [...(row.unitPrice === undefined ? ["Not priced"] : []), ...listPurchaseNotes(row)].join(". ")
+      Notes: (row) =>
+        [...(row.unitPrice === undefined && !row.includedWith ? ["Not priced"] : []), ...listPurchaseNotes(row)].join(
+          ". "
+        )
     },
     numberFormats: {
       [quantity]: "whole",

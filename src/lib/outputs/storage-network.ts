@@ -1,6 +1,8 @@
 // Exports the storage and network tables, for today and for the end of the forecast, as CSV and as workbook sheets.
 
+import {sort} from "d3-array";
 import {
+  describeGoverningEtcdTarget,
   findRecoveryThroughputTarget,
   findScalingGuideDiskTargets,
   isComparedWithScalingGuide,
@@ -49,6 +51,7 @@ export interface EtcdDiskCheck {
 interface StorageSheetRow extends Dated<VolumeRow>, EtcdDiskTargets {
   readonly minWriteMBps: number | null | undefined;
   readonly guide?: ScalingGuideDiskTargets | undefined;
+  readonly governingTarget?: string;
   readonly verdicts?: DiskVerdicts | undefined;
   readonly test?: DiskTestText | undefined;
 }
@@ -61,6 +64,7 @@ export function listDatedStorageRows(
   return plans.flatMap(({plan, ...date}) => {
     const etcd = {
       guide: isComparedWithScalingGuide(plan) ? findScalingGuideDiskTargets(plan.tier.id, catalog) : undefined,
+      governingTarget: describeGoverningEtcdTarget(plan),
       verdicts: check?.userDisk && judgeUserDisk(check.userDisk, plan, catalog),
       test: check?.describeTest(plan)
     };
@@ -68,11 +72,13 @@ export function listDatedStorageRows(
       ...date,
       ...row,
       minWriteMBps: row.line && (Number(findRecoveryThroughputTarget(row.line, plan)?.value) || row.line.writeMBps),
-      ...(row.storageClass === "etcd" && getEtcdDiskTargets(plan.bill, plan)),
+      ...(row.line?.hostsEtcd && getEtcdDiskTargets(plan.bill, plan)),
       ...(row.line?.hostsEtcd && etcd)
     }));
   });
 }
+
+const GOVERNING_TARGET = "Governing etcd target";
 
 export const storageSheet: SpreadsheetTableDefinition<StorageSheetRow> = {
   columns: {
@@ -99,7 +105,8 @@ export const storageSheet: SpreadsheetTableDefinition<StorageSheetRow> = {
     "Size per disk (GiB)": ({disks, diskGiB}) => disks && diskGiB && diskGiB / disks,
     "Min. write MB/s per disk": (row) => row.minWriteMBps,
     "NKP guide min. IOPS": (row) => row.guide?.iops?.value,
-    "NKP guide max. p99 latency (ms)": (row) => row.guide?.latency?.value
+    "NKP guide max. p99 latency (ms)": (row) => row.guide?.latency?.value,
+    [GOVERNING_TARGET]: (row) => row.governingTarget
   },
   numberFormats: {
     Disks: "whole",
@@ -125,7 +132,9 @@ const diskCheckColumns: SpreadsheetTableDefinition<StorageSheetRow>["columns"] =
 
 /** Formats one row per volume and region as CSV. With `check`, the file also has the disk verdicts and the fio test. */
 export function formatStorageCsv(plans: readonly DatedPlan[], catalog: Catalog, check?: EtcdDiskCheck): string {
-  const columns = {...storageSheet.columns, ...(check && diskCheckColumns)};
+  // The newest column comes last, so that released columns keep their positions.
+  const entries = Object.entries({...storageSheet.columns, ...(check && diskCheckColumns)});
+  const columns = Object.fromEntries(sort(entries, ([heading]) => heading === GOVERNING_TARGET));
   return formatSheetCsv({...storageSheet, columns}, listDatedStorageRows(plans, catalog, check));
 }
 

@@ -27,6 +27,7 @@ import {
 } from "./context.js";
 import {estimateControllerQps} from "./controllers/settings.js";
 import {createFlagSetting, findFlagDefault, formatFlagArgument, omitDefaultSettings} from "./flags.js";
+import {findNodeMask} from "./pod-limit.js";
 import {type CapiControllerDeployment, countControllerInstances, listCapiControllerDeployments} from "./providers.js";
 import {renderComponentFlagSettings, renderManifestFile, renderScriptFile, toYaml} from "./template-renderer.js";
 import {ETCD_ENDPOINTS_VARIABLE} from "./user-values/address-names.js";
@@ -189,7 +190,12 @@ export function computeStackedControlPlaneFlags(context: ConfigGenerationInputs)
  */
 function programSettings(context: ConfigGenerationInputs): ConfigSettingWithRationale[] {
   const metricsFlags = (["kube-controller-manager", "kube-scheduler"] as const).flatMap((program) =>
-    renderComponentFlagSettings(program, context, {isFlag: true, isLarge: false, isSmall: false})
+    renderComponentFlagSettings(program, context, {
+      isFlag: true,
+      isLarge: false,
+      isSmall: false,
+      nodeMask: findNodeMask(context)
+    })
   );
   return [...computeApiServerFlags(context), ...metricsFlags.map((value) => ({...value, isDefault: false}))];
 }

@@ -1,10 +1,12 @@
 // Selects the node pools that the NKP installer builds, and formats them for its scripts.
 
 import {isOmittedByNkpInstaller} from "../../lib/analyses/bom/installer-support.js";
+import {getBundledScriptOrManifest} from "../../lib/inputs/catalog/flags.js";
 import {bomTiers, getBomTierContainingRole, includesBomTier} from "../../lib/inputs/tiers/registry.js";
 import {formatBashArray} from "./config-file.js";
-import type {ConfigGenerationInputs} from "./context.js";
+import {type ConfigGenerationInputs, findPlatformInstaller} from "./context.js";
 import {isWorkerPool, listNodePools, type NodePool} from "./node-pools.js";
+import {findMaxPods} from "./pod-limit.js";
 
 /** Returns one pool per BOM line that the installer builds. `nkp create nodepool nutanix` has no flag for taints. */
 export function listInstallerNodePools(context: ConfigGenerationInputs): NodePool[] {
@@ -45,4 +47,16 @@ function formatSizeFlags(prefix: string, {count, vcpu, memoryGiB, rootDisk}: Nod
   return Object.entries(values)
     .map(([name, value]) => `${prefix}${name} ${value}`)
     .join(" ");
+}
+
+/** Returns the part of up.sh that sets maxPods on the installer's pools, or "" if all of them use the default. */
+export function formatInstallerPodLimit(context: ConfigGenerationInputs): string {
+  if (!findPlatformInstaller(context)) return "";
+  const hasHosted = context.plan.bill.some(({role}) => role === "hosted-control-planes");
+  const maxPods = findMaxPods("platform", context) ?? "";
+  const hostedPods = (hasHosted && findMaxPods("hosted-control-planes", context)) || "";
+  if (!maxPods && !hostedPods) return "";
+
+  const script = getBundledScriptOrManifest(context.tables.scripts, "pod-limit-nkp.sh");
+  return `default_pods=${maxPods}\nhosted_pods=${hostedPods}\n${script.trimEnd()}`;
 }

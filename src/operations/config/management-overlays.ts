@@ -39,6 +39,7 @@ import {
   listNodePools,
   type NodePool
 } from "./node-pools.js";
+import {buildMaxPodsPatches} from "./pod-limit.js";
 import {createKustomizationFile, renderObjectsIfTemplateExists} from "./template-renderer.js";
 
 const FOLDER = `clusters/upstream/${MANAGEMENT_CLUSTER_TEMPLATE_ID}`;
@@ -139,6 +140,7 @@ function generateControlPlaneOverlay(
   const changes = [
     ...workerObjects.map(toObjectDeletionPatch),
     ...machines,
+    ...buildMaxPodsPatches("control-plane", listUpstreamTemplateApiVersions(builder, context), context),
     ...listUpstreamTemplateApiVersions(builder, context).flatMap((api) => listFlagChanges(api, builder, context)),
     ...renderObjectsIfTemplateExists(
       context.tables,
@@ -220,6 +222,7 @@ function generatePoolOverlays(
   const changes = [
     ...builder.render("node-pool", {...pool, name, workerTemplate, machine: buildMachine(pool, context)}),
     ...renderObjectsIfTemplateExists(context.tables, `node-pool/${context.plan.scenario.provider}`, {name}),
+    ...buildMaxPodsPatches(pool.role, listUpstreamTemplateApiVersions(builder, context), context),
     toObjectDeletionPatch({labelSelector: "!headroom/node-pool"}),
     {labelSelector: "headroom/node-pool", operations: [{op: "replace", path: "/metadata/name", value: name}]},
     ...(first ? buildZonePatches(name, first) : [])

@@ -21,6 +21,7 @@ import {
 import {findExceededSyncPeriodLimit} from "./controllers/settings.js";
 import {listTiersOmittedByInstaller} from "./installer-pools.js";
 import {listZoneNumbers, supportsZones} from "./node-pools.js";
+import {buildPodLimitParams} from "./pod-limit.js";
 import {
   detectWorkloadControlPlaneTypes,
   findHostedControlPlaneProvider,
@@ -51,6 +52,7 @@ export function listConfigNotices(context: ConfigGenerationInputs): ConfigNotice
     ...scenario,
     ...buildVersionParams(context),
     ...buildTopologyParams(context),
+    ...buildPodLimitParams(context),
     single: managers.flatMap(({row}) => (row.shardable ? [] : row)),
     shards: management.shards > 1 && formatNumber(management.shards),
     isUnknown,

@@ -39,7 +39,7 @@ import {
 } from "./controllers/installed.js";
 import {generateClusterctlMetadataOverride} from "./controllers/metadata-override.js";
 import {listControllersWithPlannedSettings} from "./controllers/settings.js";
-import {formatInstallerNodePools} from "./installer-pools.js";
+import {formatInstallerNodePools, formatInstallerPodLimit} from "./installer-pools.js";
 import {formatBucketVariableSuffix, listMetricsBuckets} from "./monitoring/ingestion.js";
 import {HEADROOM_MANAGED_PROMETHEUS_LABEL} from "./monitoring/objects.js";
 import {formatZoneVariableName, hasWorkerNodes, listZoneNumbers} from "./node-pools.js";
@@ -48,9 +48,9 @@ import {generateArgoCdHelmValues} from "./platform/argo-cd.js";
 import {listPlatformHelmCharts} from "./platform/charts.js";
 import {findHostedControlPlaneProvider} from "./providers.js";
 import type {DeploymentConfigTables} from "./tables.js";
-import type {ManifestTemplateParams} from "./template-renderer.js";
 import {
   findVariableReferences,
+  type ManifestTemplateParams,
   renderParsedYamlTemplate,
   renderScriptFile,
   renderTextTemplate
@@ -115,6 +115,7 @@ function upScript(context: ConfigAndAlertGenerationInputs): ConfigFile {
     checks,
     hasMetadataOverride: generateClusterctlMetadataOverride(context).length > 0,
     hasPlatformCharts: charts.length > 0,
+    podLimit: formatInstallerPodLimit(context),
     hasCertManager: charts.some(({id}) => id === "cert-manager"),
     findsImage: listClusterSizesNeedingTemplates(context).length > 0 && findsImage,
     signIn,

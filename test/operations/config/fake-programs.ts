@@ -53,6 +53,8 @@ const programs = {
   "wait csidriver/"*|"get csidriver/"*) [[ -e $state/driver ]] ;;
   *"--selector metrics=central -o name") show clusters | sed -n "s|^$2 |cluster.cluster.x-k8s.io/|p" ;;
   *"--ignore-not-found -o name"|*"get issuer metrics-writers"|*" label --overwrite "*) ;;
+  *".spec.topology.workers"*) show topology ;;
+  "patch -n "*kubeletConfiguration*) ;;
   *"get cluster.cluster.x-k8s.io/"*) show clusters | grep -qx "$2 \${4#*/}" ;;
   *"get clusterresourceset"*) exit 1 ;;
   *"get machinedeployments.cluster"*) show "pool-\${8##*=}" ;;

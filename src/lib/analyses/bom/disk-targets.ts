@@ -6,6 +6,7 @@ import type {RecommendedControlPlaneSettingRow} from "../../inputs/catalog/schem
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScalingGuideTierId} from "../../inputs/catalog/vocabulary.js";
 import type {PlanBomLine} from "../../model/base/bill.js";
+import {getHostRegion} from "../../model/base/host-region.js";
 import {findMachines} from "../../model/cost/bom-costs.js";
 import {roundUpToOrderableDiskGiB} from "../../model/cost/disk-size.js";
 import {resolvePlatformId} from "../../model/demand/platform.js";
@@ -20,11 +21,13 @@ export interface DiskRequirement {
   readonly line: PlanBomLine;
   readonly name: string;
   readonly tier: BomTierId | undefined;
+  /** The region that provides the disks. */
+  readonly region: string;
   readonly count: number;
   readonly sizeGiB: number;
 }
 
-/** Lists the disks to order, with one entry per component and disk specification. Stateless components are left out. */
+/** Lists the disks to order, with one entry per region, component and disk specification. Stateless components are left out. */
 export function listDiskRequirements(plan: Plan): DiskRequirement[] {
   const disks = buildBom(plan).lines.flatMap((bomLine): DiskRequirement[] => {
     const line = plan.bill.find(({id}) => id === bomLine.id);
@@ -32,13 +35,23 @@ export function listDiskRequirements(plan: Plan): DiskRequirement[] {
 
     const sizeGiB = roundUpToOrderableDiskGiB(getRequiredDiskGiB(plan, line.id));
     if (!sizeGiB || !line.storageGB.high) return [];
-    return [{line, name: getBomLineName(bomLine), tier: bomLine.tier, count: bomLine.quantity, sizeGiB}];
+    return [
+      {
+        line,
+        name: getBomLineName(bomLine),
+        tier: bomLine.tier,
+        region: getHostRegion(line.region, plan.scenario),
+        count: bomLine.quantity,
+        sizeGiB
+      }
+    ];
   });
 
   const getInstanceType = ({id}: PlanBomLine) => findMachines(plan, id)?.item;
-  const specification = ({name, sizeGiB, line}: DiskRequirement) =>
+  const specification = ({name, region, sizeGiB, line}: DiskRequirement) =>
     JSON.stringify([
       name,
+      region,
       sizeGiB,
       line.storageClass,
       line.iops,
@@ -103,4 +116,12 @@ export function findScalingGuideDiskTargets(
     iops: greatest(findRows("iops"), ({value}) => value),
     latency: least(findRows("fsync-p99"), ({value}) => value)
   };
+}
+
+/** Says whether the plan's own etcd targets or the guide's apply. Returns "" if the plan is not compared with the guide. */
+export function describeGoverningEtcdTarget(plan: Plan): string {
+  if (!isComparedWithScalingGuide(plan)) return "";
+  return plan.scenario.basis === "demand"
+    ? "The plan's minimum governs. The NKP guide's target is for comparison, and applies only if you size by the guide"
+    : "The plan's minimum governs, and takes the NKP guide's target into account";
 }

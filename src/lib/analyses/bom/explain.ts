@@ -61,7 +61,7 @@ function explainDiskSize(plan: Plan, catalog: Catalog, lineId: string): Explanat
     label: "Disk size to order",
     value: sizeGiB,
     unit: "GiB",
-    formula: `required size, rounded up to a multiple of ${DISK_SIZE_INCREMENT_GIB} GiB unless it is a power of two`,
+    formula: `required size, rounded up to a multiple of ${DISK_SIZE_INCREMENT_GIB} GiB or a power of two`,
     substituted: `${formatNumber(requiredGiB)} GiB, ordered as ${formatNumber(sizeGiB)} GiB`,
     terms: [explain(plan, catalog, `bill.${lineId}.storageGB.plan`)]
   };
@@ -93,7 +93,21 @@ function explainCloudDiskLimit(
 
   const {id, source, section, kind} = row;
   const cell = {file: getPriceTablePath(prices.id, table), row: id, column};
-  return {label, value, unit, source, section, kind, cell};
+  const perIops = limit === "volumeMBps" && !disk.volume?.includedMiBps && disk.volume?.miBpsPerIops;
+  if (!perIops) return {label, value, unit, source, section, kind, cell};
+
+  const rate = {label: "Throughput per IOPS", value: perIops, unit: "MiB/s", source, section, kind};
+  return {
+    label,
+    value,
+    unit,
+    formula: "IOPS × throughput per IOPS, up to the volume's maximum",
+    substituted: `${formatNumber(disk.volumeIops ?? 0)} × ${perIops} MiB/s`,
+    terms: [
+      explain(plan, catalog, `bought.lines.${lineId}.disk.iops`),
+      {...rate, cell: {...cell, column: "miBpsPerIops"}}
+    ]
+  };
 }
 
 function explainGuideTarget(plan: Plan, catalog: Catalog, metric: string): Explanation {

@@ -11,22 +11,25 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import {type Scenario, scenarioFields} from "../../inputs/scenario/fields.js";
 import {getOptionLabel} from "../../inputs/scenario/link.js";
 import {resolvePlatformId} from "../../inputs/scenario/platform.js";
+import {listFleetProviders} from "../../inputs/scenario/region-providers.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
 import {describeServerSize} from "../../inputs/scenario/server-spec.js";
 import {countFleetMachines, createSizingContext} from "../../model/base/context.js";
 import type {CostLineItem} from "../../model/cost/cost.js";
-import {isControlPlaneOrEtcdBomRole} from "../../model/cost/host-packing.js";
 import type {ServersToBuyInRegion} from "../../model/cost/hosts.js";
 import {
   countLicenseUnits,
   getHypervisorName,
   getLicenseCostLineId,
+  getLicensedCores,
   getLicenseUnitName,
   HYPERVISOR_LICENSE_NAME,
   HYPERVISOR_LICENSE_PRICE_ID,
   hasHypervisorLicensePrice,
+  isLicensedByWorkerVcpu,
   type LicenseUnit,
   listLicensedMachines,
+  listWorkerMachines,
   managementLicenseUnits,
   workloadLicenseUnits
 } from "../../model/cost/licenses.js";
@@ -52,6 +55,8 @@ interface PurchaseFields {
   readonly unit: "servers" | "sets" | "cores" | "vCPU";
   /** The price of one unit: one-time for hardware, and annual for a license. It is `undefined` if there is none. */
   readonly unitPrice: number | undefined;
+  /** The product whose price covers this item. */
+  readonly includedWith?: string;
   /** The one-time payment for the whole quantity. */
   readonly upfront: number;
   /** A license's monthly payment. As in the plan's cost, the part for growth is charged only once it is in use. */
@@ -187,19 +192,24 @@ function listHypervisorLicenses(
     hardware.filter(({kind}) => kind === "server"),
     ({region}) => (isBareMetal ? "" : getHypervisorName(region, scenario, catalog))
   );
+  const countPerServer = ({servers, region}: HardwarePurchase) =>
+    getLicensedCores(servers.cores, region, scenario, catalog);
   return byProduct.map(([product, covered]) => {
     const countCores = (key: "owned" | "required" | "quantity" | "forGrowth") =>
-      sum(covered, (purchase) => purchase[key] * purchase.servers.cores);
+      sum(covered, (purchase) => purchase[key] * countPerServer(purchase));
     const costLines = (cost?.lines ?? []).filter(
       ({kind, region}) => kind === "licence" && covered.some((servers) => servers.region === region)
     );
     const annualUsd = MONTHS_PER_YEAR * sum(costLines, (line) => line.unitPrice.plan * line.quantity.plan);
+    const minimum = covered
+      .filter((purchase) => countPerServer(purchase) > purchase.servers.cores)
+      .map(countPerServer)[0];
     const servers = sum(covered, ({owned, quantity}) => owned + quantity);
     return {
       kind: "hypervisor-license",
       name: isBareMetal ? "Server license" : HYPERVISOR_LICENSE_NAME,
       region: "",
-      specification: formatMessage(catalog, "purchase/hypervisor-license", {product, servers}),
+      specification: formatMessage(catalog, "purchase/hypervisor-license", {product, servers, minimum}),
       owned: countCores("owned"),
       required: countCores("required"),
       quantity: countCores("quantity"),
@@ -226,7 +236,18 @@ function getLicensedPlatformName(scenario: Scenario): string | undefined {
     : getOptionLabel(scenarioFields.platform, id);
 }
 
-/** Lists a license for each unit that the user priced. Without a price, a commercial platform is counted in cores. */
+/** Names the product that includes a platform license, or returns `undefined` if the license is sold separately. */
+function findIncludingProduct(isWorkload: boolean, scenario: Scenario): string | undefined {
+  const id = resolvePlatformId(scenario);
+  if (id === "acm" && !isWorkload) return "the ACM subscription of the workload clusters";
+
+  const isStarter = id === "nkp-starter" || (id === "nkp" && scenario.edition === "starter");
+  return isStarter && listFleetProviders(scenario).every((provider) => provider === "nutanix")
+    ? "NCI Pro and Ultimate"
+    : undefined;
+}
+
+/** Lists a license for each unit that the user priced. Without a price, a platform is counted in its vendor's unit. */
 function listPlatformLicenses(
   kind: "management-license" | "workload-license",
   plan: Plan,
@@ -237,7 +258,11 @@ function listPlatformLicenses(
   const platform = getLicensedPlatformName(scenario);
   const units = isWorkload ? workloadLicenseUnits : managementLicenseUnits;
   const priced = units.filter((id) => id in scenario.licences);
-  const listed = priced.length || !platform ? priced : units.filter((id) => getLicenseUnitName(id) === "cores");
+  const listed =
+    priced.length || !platform
+      ? priced
+      : units.filter((id) => getLicenseUnitName(id) === (isLicensedByWorkerVcpu(scenario) ? "vCPU" : "cores"));
+  const includedWith = priced.length ? undefined : findIncludingProduct(isWorkload, scenario);
 
   return listed.flatMap((id): LicensePurchase | [] => {
     const required = countUnits(id, plan, catalog);
@@ -257,6 +282,7 @@ function listPlatformLicenses(
       forGrowth: 0,
       unit: getLicenseUnitName(id),
       unitPrice: scenario.licences[id],
+      ...(includedWith && {includedWith}),
       upfront: 0,
       monthly: sum(costLines, ({month}) => month.plan),
       costLines,
@@ -297,12 +323,11 @@ function describeWorkloadNodes(plan: Plan, catalog: Catalog): string {
 
 /** Also states the workers' vCPU, because some vendors do not charge for control plane nodes. */
 function describeManagementNodes(plan: Plan, catalog: Catalog): string {
-  const workers = listLicensedMachines(plan.provisioned?.lines ?? []).filter(
-    ({role}) => !isControlPlaneOrEtcdBomRole(role)
-  );
+  const machines = plan.provisioned?.lines ?? [];
+  const sumVcpu = (lines: typeof machines) => sum(lines, ({count, vcpu}) => count.plan * vcpu.plan);
   return formatMessage(catalog, "purchase/management-nodes", {
-    vcpu: countUnits("managementVcpu", plan, catalog),
-    workerVcpu: sum(workers, ({count, vcpu}) => count.plan * vcpu.plan)
+    vcpu: sumVcpu(listLicensedMachines(machines)),
+    workerVcpu: sumVcpu(listWorkerMachines(machines))
   });
 }
 
@@ -348,12 +373,13 @@ export function formatPurchaseQuantity(purchase: Purchase): string {
 }
 
 /** Lists what a reader must know to reconcile a purchase with the BOM, as sentences without a final period. */
-export function listPurchaseNotes({kind, owned, quantity, forGrowth, monthly}: Purchase): string[] {
+export function listPurchaseNotes({kind, owned, quantity, forGrowth, monthly, includedWith}: Purchase): string[] {
   const parts =
     forGrowth === quantity
       ? "For growth"
       : `${formatNumber(quantity - forGrowth)}${owned ? " more" : ""} required today, ${formatNumber(forGrowth)} for growth`;
   return [
+    includedWith && `Included with ${includedWith}`,
     forGrowth > 0 && (monthly ? `${parts} (charged once in use)` : parts),
     owned > 0 && monthly > 0 && "The monthly cost includes the licenses that you have",
     kind === "workload-license" && "Not part of the management plane's cost"

@@ -9,7 +9,7 @@ import {getBomComponentRoleDefinition} from "../../inputs/tiers/registry.js";
 import type {PlanBomLine, TraceableBomLine} from "../../model/base/bill.js";
 import {getHostRegion} from "../../model/base/host-region.js";
 import {findMachines} from "../../model/cost/bom-costs.js";
-import {DISK_SIZE_INCREMENT_GIB} from "../../model/cost/disk-size.js";
+import {formatOrderableDiskExpression} from "../../model/cost/disk-size.js";
 import {createPricingContext, getRegionPricing, type PricingContext} from "../../model/cost/pricing.js";
 import {estimateBucketRequests} from "../../model/cost/services.js";
 import type {Plan, TraceablePlan} from "../../model/plan/plan.js";
@@ -124,10 +124,7 @@ interface Disks {
 const getClassKey = ({storageClass, volumeType}: Disks): string =>
   volumeType ? `${storageClass}-${volumeType}` : storageClass;
 
-/** This is `roundUpToOrderableDiskGiB()` as a formula, so that the total can be explained. */
-const orderableSizeFormula = formula(
-  `floor(log2({required GiB})) < log2({required GiB}) ? ${DISK_SIZE_INCREMENT_GIB} × ceil({required GiB} / ${DISK_SIZE_INCREMENT_GIB}) : {required GiB}`
-);
+const orderableSizeFormula = formula(formatOrderableDiskExpression("{required GiB}"));
 
 function listDisks(line: TraceableBomLine, plan: TraceablePlan, pricing: PricingContext): Disks[] {
   const machines = findMachines(plan, line.id);

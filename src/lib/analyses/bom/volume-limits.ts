@@ -5,9 +5,8 @@ import type {InstanceTypeRow, VolumeTypeRow} from "../../inputs/catalog/price-sc
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {findMachines} from "../../model/cost/bom-costs.js";
 import {getRegionCatalog} from "../../model/cost/pricing.js";
+import {computeVolumeMBps} from "../../model/cost/volume-performance.js";
 import type {Plan} from "../../model/plan/plan.js";
-
-const MB_PER_MIB = 1.048576;
 
 /** The sustained performance of a BOM line's cloud data disk. A figure is `null` if the price book lacks it. */
 export interface CloudDiskPerformance {
@@ -34,11 +33,12 @@ export function findCloudDiskPerformance(
   if (!prices || !instance || !machines?.disk) return undefined;
 
   const volume = findRowById(prices.volumes, `${prices.id}/${machines.disk.item}`);
+  const mbps = volume && computeVolumeMBps(volume, machines.disk.iops ?? 0);
   return {
     volume,
     instance,
     volumeIops: machines.disk.iops,
-    volumeMBps: volume?.includedMiBps ? Math.round(volume.includedMiBps * MB_PER_MIB) : null,
+    volumeMBps: mbps ? Math.round(mbps) : null,
     instanceIops: volume ? instance.volumeIops : null,
     instanceMBps: volume ? instance.volumeMBps : null
   };

@@ -19,6 +19,7 @@ import {hasOwnedPools} from "../../model/plan/existing-design.js";
 import {getPlanHardwareTotals, type Plan} from "../../model/plan/plan.js";
 import type {ResourceKind} from "../../model/plan/resource-uses.js";
 import {isSmallFleet} from "../../notices/demand-notices.js";
+import {checkExistingHostCapacity} from "../../notices/existing-host-fit.js";
 import {describeInfeasibility, describeManagementClusters} from "../../notices/headline.js";
 import {nameBottleneck} from "../../notices/resources.js";
 import type {GrowthForecast} from "./forecast.js";
@@ -58,6 +59,7 @@ export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadlin
     own: hasOwnedPools(plan) ? sum(listExistingNodeGroups(plan.scenario), ({nodes}) => nodes) : 0,
     service: plan.scenario.managedControlPlane && findProviderMetadata(plan.scenario.priceBook)?.managedService,
     book: priceBookLabels[plan.scenario.priceBook],
+    isDiskUnknown: checkExistingHostCapacity(plan, catalog)?.free.storageGB === null,
     isShort: getRunway(forecast)
       .listThrough(0)
       .some(({kind}) => kind === "hardware")

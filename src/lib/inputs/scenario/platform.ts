@@ -37,7 +37,7 @@ export function listEnabledComponentIds(
   {components, tenants}: Pick<Scenario, "components" | "tenants">,
   {sizedBy, components: builtInIds}: PlatformRow
 ): (typeof componentIds)[number][] {
-  const isSummed = sizedBy === "requests";
+  const isSummed = sizedBy === "requests" || sizedBy === "demand";
   return componentIds.filter((id) => {
     const isBuiltIn = builtInIds?.includes(id) ?? false;
     const chosen = components[id];

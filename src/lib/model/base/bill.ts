@@ -69,6 +69,8 @@ export interface TraceableBomLine extends BomLineHardware {
   /** The peak IOPS that each disk must sustain, or `null` if the line has no write load. */
   readonly iops: ModelValue | null;
   readonly writeMBps?: ModelValue;
+  /** The throughput that an etcd disk needs to recover a member. */
+  readonly recoveryMBps?: ModelValue;
   /** The p99 write latency that each disk must meet. For etcd, this is the fsync latency. */
   readonly latencyMs: ModelValue | null;
 }
@@ -82,6 +84,7 @@ export interface BomLineMachines
   readonly instances?: ModelValue | undefined;
   readonly instanceRange?: LowPlanHigh<ModelValue> | undefined;
   readonly writeMBps?: ModelValue | undefined;
+  readonly recoveryMBps?: ModelValue | undefined;
   readonly unsharedVcpu?: ModelValue | undefined;
   readonly choice?: HardwareChoice | undefined;
 }

@@ -14,6 +14,7 @@ import {getBomComponentRoleDefinition} from "../../inputs/tiers/registry.js";
 import type {BomLineHardware, TraceableBomLine} from "../base/bill.js";
 import type {ClusterContext} from "../base/context.js";
 import type {TraceableManagementClusterDemand} from "../demand/demand.js";
+import {countHostedControlPlanes, getHostedControlPlaneRequirement} from "../demand/hosted-control-planes.js";
 import {getPlatformWithEnabledComponents} from "../demand/platform.js";
 import {
   findNumericPerformanceTarget,
@@ -26,7 +27,7 @@ import {findNodeGroupRunningControllers, findPrometheusNodeRole} from "../nodes/
 const DISK_WRITES_FILE = "demand/disk-writes.csv";
 
 /** The peak IOPS, peak throughput (MB/s) and 99th percentile write latency (ms) that a disk must support. */
-export type DiskWriteRequirements = Pick<TraceableBomLine, "iops" | "writeMBps" | "latencyMs">;
+export type DiskWriteRequirements = Pick<TraceableBomLine, "iops" | "writeMBps" | "recoveryMBps" | "latencyMs">;
 
 export const noDiskWriteRequirements: DiskWriteRequirements = {iops: null, latencyMs: null};
 
@@ -63,23 +64,42 @@ export function estimateEtcdDiskWrites(
 ): DiskWriteRequirements {
   const iops = findNumericPerformanceTarget(targets, "iops") ?? null;
   const latencyMs = findNumericPerformanceTarget(targets, "fsync-p99") ?? null;
-  if (iops === null) return {iops, latencyMs};
+  return iops === null ? {iops, latencyMs} : addEtcdThroughput(iops, latencyMs, context);
+}
 
+function addEtcdThroughput(
+  iops: ModelValue,
+  latencyMs: ModelValue | null,
+  context: ClusterContext
+): DiskWriteRequirements {
   const {cell} = getWriteParameters("etcd", context);
   const writeMBps = figure("etcd: peak write throughput", "MB/s")`
     ceil({IOPS}${iops} × {kB per write}${cell("kBPerWrite")} / 1000)`;
   return {iops, writeMBps, latencyMs};
 }
 
-/** Returns the disk requirements of a hosted etcd. It serves a workload cluster, so they do not grow with the fleet. */
-function estimateHostedEtcdDiskWrites(context: ClusterContext): DiskWriteRequirements {
+/** Returns the disk requirements of all hosted etcd members on one worker, with one worker down. */
+function estimateHostedEtcdDiskWrites(
+  {nodes}: BomLineHardware,
+  demand: TraceableManagementClusterDemand,
+  context: ClusterContext
+): DiskWriteRequirements {
   const clusters = createValueCitingScenarioField(
     "hostedControlPlanes",
     "Clusters per hosted control plane",
     "clusters",
     1
   );
-  return estimateEtcdDiskWrites(selectPerformanceTargets("small", clusters, context), context);
+  const single = estimateEtcdDiskWrites(selectPerformanceTargets("small", clusters, context), context);
+  const hosted = countHostedControlPlanes(demand, context);
+  if (hosted === null || single.iops === null) return single;
+
+  const members = figure("Hosted etcd members per worker", "members")`
+    ceil({control planes}${hosted} × {etcd volumes each}${getHostedControlPlaneRequirement("volumes", context)}
+    / max(1, {workers}${nodes.plan} − 1))`;
+  const iops = figure("Hosted etcd: IOPS per worker", "IOPS")`
+    max({one busy member}${single.iops}, {members}${members} × {IOPS per member}${context.rule("hosted-etcd-iops")})`;
+  return addEtcdThroughput(iops, single.latencyMs, context);
 }
 
 function combineWrites([
@@ -118,7 +138,8 @@ export function createDiskWriteEstimator(
     const {role, hostsEtcd} = row;
     const writes: DiskWriteRequirements[] = [];
     if (hostsEtcd) writes.push(estimateEtcdDiskWrites(targets(), context));
-    if (getBomComponentRoleDefinition(role).runsEtcdPods) writes.push(estimateHostedEtcdDiskWrites(context));
+    if (getBomComponentRoleDefinition(role).runsEtcdPods)
+      writes.push(estimateHostedEtcdDiskWrites(row, demand, context));
     if (role === prometheusRole) {
       writes.push(
         estimateComponentDiskWrites(
@@ -132,7 +153,8 @@ export function createDiskWriteEstimator(
       const nodes = rows.map((row) => row.nodes.plan);
       writes.push(estimateComponentDiskWrites("logs", sumValues("Nodes that send logs", "nodes", nodes), context));
     }
-    return combineWrites(writes);
+    const recoveryMBps = hostsEtcd ? findNumericPerformanceTarget(targets(), "recovery-throughput") : undefined;
+    return recoveryMBps === undefined ? combineWrites(writes) : {...combineWrites(writes), recoveryMBps};
   };
 }
 

@@ -1,18 +1,21 @@
-// Rounds disks up to the sizes that people order. Only displayed sizes are rounded; costs use the required size.
+// Rounds disks up to the sizes that people order. A cloud bills that size.
 
 import {sum} from "d3-array";
 import type {VmsProvisionedForBomLine} from "./purchase-summary.js";
 
 export const DISK_SIZE_INCREMENT_GIB = 10;
 
-/**
- * Rounds a disk size up to a multiple of 10 GiB. Powers of two are kept, because some clouds sell them as fixed sizes.
- */
+/** Rounds a disk size up to the next multiple of 10 GiB or power of two, which some clouds sell as a fixed size. */
 export function roundUpToOrderableDiskGiB(sizeGiB: number): number {
-  return Number.isInteger(Math.log2(sizeGiB))
-    ? sizeGiB
-    : DISK_SIZE_INCREMENT_GIB * Math.ceil(sizeGiB / DISK_SIZE_INCREMENT_GIB);
+  return Math.min(
+    DISK_SIZE_INCREMENT_GIB * Math.ceil(sizeGiB / DISK_SIZE_INCREMENT_GIB),
+    2 ** Math.ceil(Math.log2(sizeGiB))
+  );
 }
+
+/** States `roundUpToOrderableDiskGiB()` as formula text. */
+export const formatOrderableDiskExpression = (gib: string): string =>
+  `min(${DISK_SIZE_INCREMENT_GIB} × ceil(${gib} / ${DISK_SIZE_INCREMENT_GIB}), 2^ceil(log2(max(1, ${gib}))))`;
 
 /** Returns the disk space to order for one VM in GiB: its data disk plus its boot disk. */
 export function computeDiskPerVmGiB({disk, systemDisk}: Pick<VmsProvisionedForBomLine, "disk" | "systemDisk">): number {

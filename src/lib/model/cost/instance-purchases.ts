@@ -9,9 +9,9 @@ import {createValueCitingTableCell, figure, type ModelValue} from "../../common/
 import {getPriceTablePath} from "../../inputs/catalog/price-books.js";
 import type {PriceRow} from "../../inputs/catalog/price-schemas.js";
 import {type BomLineMachines, getNodeOrInstanceCount} from "../base/bill.js";
+import {formatOrderableDiskExpression} from "./disk-size.js";
 import {
   type CloudRegionOfferings,
-  computeMinVolumeGiBForIops,
   computeQuantityInPriceTier,
   getBootDiskGB,
   type InstanceRequirements,
@@ -28,6 +28,7 @@ import {
   type RateContext,
   type TraceableCostLine
 } from "./pricing.js";
+import {computeMinVolumeGiB} from "./volume-performance.js";
 
 /**
  * One item that a cloud bills for an instance, such as compute hours or volume capacity, with the formula for its
@@ -116,7 +117,7 @@ function listBootDiskPurchases(
   const size = formatGbToVolumeGiBExpression(volume.volume.minGiB, "{boot disk GB}");
   return buildTierPurchases("system", volume.capacity, (row) => ({
     quantityPerNode: parts * computeQuantityInPriceTier(sizeGiB, row),
-    rule: perMachineFormula(parts, formatTierOperand(size, row)),
+    rule: perMachineFormula(parts, formatTierOperand(formatOrderableDiskExpression(size), row)),
     terms: ["systemGB"]
   }));
 }
@@ -133,12 +134,12 @@ function listDataDiskPurchases(
       terms: []
     }));
   const size = formatGbToVolumeGiBExpression(
-    computeMinVolumeGiBForIops((need.iops ?? 0) / parts, volume) ?? 0,
+    computeMinVolumeGiB(need, volume.volume, parts) ?? 0,
     formatDivisionExpression("storage in GB", parts)
   );
   const capacity = buildTierPurchases("capacity", volume.capacity, (row) => ({
     quantityPerNode: parts * computeQuantityInPriceTier(disk.sizeGiB, row),
-    rule: perMachineFormula(parts, formatTierOperand(size, row)),
+    rule: perMachineFormula(parts, formatTierOperand(formatOrderableDiskExpression(size), row)),
     terms: ["storageGB"]
   }));
   if (disk.extraIops === 0) return capacity;

@@ -13,7 +13,9 @@ import type {InstanceTypeRow, PriceRow, VolumeTypeRow} from "../../inputs/catalo
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {type CommitmentTerm, commitmentTerms} from "../../inputs/catalog/vocabulary.js";
 import {listAllowedInstanceTypes} from "../nodes/instance-families.js";
+import {roundUpToOrderableDiskGiB} from "./disk-size.js";
 import {findPriceTiers, getEffectivePriceUsd, type RateSettings} from "./pricing.js";
+import {computeMinVolumeGiB} from "./volume-performance.js";
 
 /** The requirements that one node places on a cloud instance and its disks. */
 export interface InstanceRequirements {
@@ -27,7 +29,7 @@ export interface InstanceRequirements {
    */
   readonly systemGB: number;
   readonly iops: number | null;
-  /** The peak write throughput in MB/s. */
+  /** The throughput in MB/s for peak writes, or for etcd's recovery if that is more. */
   readonly writeMBps?: number;
   /** The maximum write latency in ms (WAL fsync p99), or `null` if there is no target. */
   readonly latencyMs: number | null;
@@ -295,8 +297,7 @@ function listDisks(need: InstanceRequirements, volumes: readonly PricedVolume[])
 function sizeDisk(need: InstanceRequirements, priced: PricedVolume): SelectedCloudDisk | undefined {
   const {volume, name} = priced;
   const iops = need.iops ?? 0;
-  if (!volume.solidState || isTooSlow(need, priced) || !hasEnoughThroughput(need, priced) || iops > volume.maxIops)
-    return undefined;
+  if (!volume.solidState || isTooSlow(need, priced)) return undefined;
 
   const sizeGiB = computeVolumeGiB(need, priced);
   if (sizeGiB === undefined || sizeGiB > volume.maxGiB) return undefined;
@@ -320,35 +321,12 @@ function isTooSlow({latencyMs}: InstanceRequirements, {volume}: PricedVolume): b
   return !volume.steady || (volume.writeMsHigh !== null && volume.writeMsHigh > latencyMs);
 }
 
-/**
- * Returns whether a volume type sustains a node's peak write rate without paying for extra throughput. If the type
- * lists no included throughput (it scales with IOPS), its maximum throughput is compared instead.
- */
-function hasEnoughThroughput(
-  {writeMBps = 0}: InstanceRequirements,
-  {volume: {includedMiBps, maxMiBps}}: PricedVolume
-): boolean {
-  return 1_024 * gbToGib(writeMBps / 1_000) <= (includedMiBps || maxMiBps || Number.POSITIVE_INFINITY);
-}
-
-function computeVolumeGiB(need: InstanceRequirements, priced: PricedVolume): number | undefined {
-  const {volume, disk} = priced;
-  const minGiB = computeMinVolumeGiBForIops(need.iops ?? 0, priced);
+function computeVolumeGiB(need: InstanceRequirements, {volume, disk}: PricedVolume): number | undefined {
+  const minGiB = computeMinVolumeGiB(need, volume);
   if (minGiB === undefined) return undefined;
-  const sizeGiB = Math.max(Math.ceil(gbToGib(need.storageGB)), minGiB);
-  return disk.length && sizeGiB <= volume.maxGiB ? volume.maxGiB : sizeGiB;
-}
 
-/**
- * Returns the smallest size in GiB at which a volume type delivers the IOPS, or `undefined` if its fixed IOPS are too
- * low.
- */
-export function computeMinVolumeGiBForIops(iops: number, {volume}: Pick<PricedVolume, "volume">): number | undefined {
-  const {iopsBy, includedIops, iopsPerGiB, minGiB} = volume;
-  if (iops <= includedIops) return minGiB;
-  if (iopsBy === "fixed") return undefined;
-  const perGiB = iopsPerGiB ?? (iopsBy === "size" ? 0 : Number.POSITIVE_INFINITY);
-  return Math.max(minGiB, Math.ceil((iopsBy === "size" ? iops - includedIops : iops) / perGiB));
+  const sizeGiB = Math.max(Math.ceil(gbToGib(need.storageGB)), minGiB);
+  return disk.length && sizeGiB <= volume.maxGiB ? volume.maxGiB : roundUpToOrderableDiskGiB(sizeGiB);
 }
 
 /** Returns whether an instance type supports the required volume IOPS. Returns true if its maximum is unpublished. */

@@ -20,6 +20,7 @@ export function toAnonymousMachines(line: BomLineMachines): Required<BomLineMach
     storageGB,
     iops,
     writeMBps,
+    recoveryMBps,
     latencyMs,
     choice
   } = line;
@@ -38,6 +39,7 @@ export function toAnonymousMachines(line: BomLineMachines): Required<BomLineMach
     storageGB,
     iops,
     writeMBps,
+    recoveryMBps,
     latencyMs,
     choice
   };

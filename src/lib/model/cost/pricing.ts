@@ -503,12 +503,13 @@ export interface TraceableBomLineHardwareNeeds
   /** The number of nodes, or of replicas if the BOM line describes pods. */
   readonly units: LowPlanHigh<ModelValue>;
   readonly writeMBps: ModelValue | undefined;
+  readonly recoveryMBps?: ModelValue | undefined;
   readonly unsharedVcpu: ModelValue | undefined;
 }
 
 /** Extracts the fields of a BOM line that determine which hardware it needs. */
 export function pickBomLineHardwareNeeds(line: BomLineMachines): TraceableBomLineHardwareNeeds {
-  const {id, role, nodes, vcpu, memoryGiB, storageGB, iops, writeMBps, latencyMs, unsharedVcpu} = line;
+  const {id, role, nodes, vcpu, memoryGiB, storageGB, iops, writeMBps, recoveryMBps, latencyMs, unsharedVcpu} = line;
   return {
     id,
     role,
@@ -519,6 +520,7 @@ export function pickBomLineHardwareNeeds(line: BomLineMachines): TraceableBomLin
     units: getNodeOrInstanceCount(line),
     iops,
     writeMBps,
+    recoveryMBps,
     latencyMs,
     unsharedVcpu
   };
@@ -541,7 +543,7 @@ export interface BomLineNodeCountAndSize {
 
 /** Returns a BOM line's node count and per-node resources in its low, planned or high estimate. */
 export function getBomLineNodeCountAndSize(line: BomLineHardwareNeeds, bound: LowPlanHighKey): BomLineNodeCountAndSize {
-  const {nodes, vcpu, memoryGiB, storageGB, units, iops, writeMBps = 0, latencyMs} = line;
+  const {nodes, vcpu, memoryGiB, storageGB, units, iops, writeMBps = 0, recoveryMBps = 0, latencyMs} = line;
   return {
     count: units[bound],
     nodes: nodes[bound],
@@ -549,7 +551,7 @@ export function getBomLineNodeCountAndSize(line: BomLineHardwareNeeds, bound: Lo
     memoryGiB: memoryGiB[bound],
     storageGB: storageGB[bound],
     iops,
-    writeMBps,
+    writeMBps: Math.max(writeMBps, recoveryMBps),
     latencyMs
   };
 }

@@ -32,6 +32,7 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {BomComponentRole} from "../../inputs/catalog/vocabulary.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
 import type {BomLineMachines, TraceableBomLine} from "../base/bill.js";
+import {formatOrderableDiskExpression} from "./disk-size.js";
 import {
   computeVmSizes,
   convertBomLineToVmGroup,
@@ -50,7 +51,7 @@ import {
   type ServersToBuyInRegion
 } from "./hosts.js";
 import {formatDivisionExpression, formatGbToVolumeGiBExpression, getBomLineNodeCount} from "./instance-purchases.js";
-import {computeMinVolumeGiBForIops, getBootDiskGB, type InstanceTypesChosenForBomLine} from "./instances.js";
+import {getBootDiskGB, type InstanceTypesChosenForBomLine} from "./instances.js";
 import {cacheByRates, toAnonymousMachines} from "./price-cache.js";
 import {
   type BomLineHardwareNeeds,
@@ -65,6 +66,7 @@ import {
 } from "./pricing.js";
 import {getServerModelCostParameter} from "./server-models.js";
 import {computeHostCapacityAndWatts} from "./servers.js";
+import {computeMinVolumeGiB} from "./volume-performance.js";
 
 /** Cost lines together with the cloud instances or on-premises servers that they pay for. */
 export type CostLinesWithHardware = CostLinesAndUnpricedItems & {
@@ -208,9 +210,10 @@ function describeBootDisk(item: string, minGiB: number, {catalog}: RateContext):
 
 const findVolume = (item: string, book: PriceBook) => book.volumes.find(({id}) => id === `${book.id}/${item}`);
 
-const diskSizeFormula = memoize((parts: number, minGiB: number) =>
-  formula(formatGbToVolumeGiBExpression(minGiB, formatDivisionExpression("storage in GB", parts)))
-);
+const diskSizeFormula = memoize((parts: number, minGiB: number, isBilledBySize?: boolean) => {
+  const gib = formatGbToVolumeGiBExpression(minGiB, formatDivisionExpression("storage in GB", parts));
+  return formula(isBilledBySize ? formatOrderableDiskExpression(gib) : gib);
+});
 
 function describeDataDisk(
   line: TraceableBomLine,
@@ -220,7 +223,10 @@ function describeDataDisk(
   const {volume: item} = chosen.plan.disk;
   if (item === "none") return null;
   const volume = findVolume(item, pricing.book);
-  const requiredIops = line.iops === null ? 0 : toNumberFromOneSample(line.iops);
+  const targets = {
+    iops: toNumberFromOneSample(line.iops ?? 0),
+    writeMBps: Math.max(toNumberFromOneSample(line.writeMBps ?? 0), toNumberFromOneSample(line.recoveryMBps ?? 0))
+  };
 
   const sizeGiB = buildLowPlanHigh((bound) => {
     const {parts, disk} = chosen[bound];
@@ -228,9 +234,9 @@ function describeDataDisk(
     const minSizeGiB = volume
       ? isFixedSize
         ? Math.max(disk.sizeGiB, bound === "high" ? chosen.plan.disk.sizeGiB : 0)
-        : (computeMinVolumeGiBForIops(requiredIops / parts, {volume}) ?? 0)
+        : (computeMinVolumeGiB(targets, volume, parts) ?? 0)
       : 0;
-    return figure("Disk size", "GiB", diskSizeFormula(parts, minSizeGiB), line.storageGB[bound]);
+    return figure("Disk size", "GiB", diskSizeFormula(parts, minSizeGiB, !isFixedSize), line.storageGB[bound]);
   });
   const iops = volume
     ? computeVolumeIops(line, volume, sizeGiB.plan, pricing)

@@ -18,6 +18,7 @@ import {
 import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
 import {listFleetProviders} from "../../inputs/scenario/region-providers.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
+import {countLicensedCores} from "./licenses.js";
 import {cacheByRates} from "./price-cache.js";
 import {
   createCostLine,
@@ -139,7 +140,13 @@ export const computeServerMonthlyCost = cacheByRates((pricing, size: string): Mo
   const {watts} = computeHostCapacityAndWatts(pricing, size);
   const input = (name: string) => getServerModelCostParameter(name, size, pricing);
   const rate = input("licence-usd-per-core");
-  const licenses = figure("Licenses per month", "USD/month", yearlyShare, input("cores"), rate);
+  const licenses = figure(
+    "Licenses per month",
+    "USD/month",
+    yearlyShare,
+    countLicensedCores(input("cores"), "", pricing),
+    rate
+  );
   const support = getSupportRate(size, pricing);
   return computeMonthlyCost("Host cost", {price: input("server-usd"), watts, support}, pricing, licenses);
 });
@@ -205,7 +212,13 @@ export function buildServerCostLines(
 ): TraceableCostLine[] {
   const input = (name: string) => getServerModelCostParameter(name, size, pricing);
   const rate = input("licence-usd-per-core");
-  const license = figure("Monthly license cost per server", "USD/host-month", yearlyShare, input("cores"), rate);
+  const license = figure(
+    "Monthly license cost per server",
+    "USD/host-month",
+    yearlyShare,
+    countLicensedCores(input("cores"), site.region, pricing),
+    rate
+  );
   const fields = {kind: "licence", item: "Licences", priced: "licence-usd-per-core", unit: "host-month"} as const;
   const licenses = {...fields, id: `region${site.place}/licence`, region: site.region};
   const hasLicense = branchOnModelValues((usd) => usd > 0, license);

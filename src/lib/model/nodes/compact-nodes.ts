@@ -18,7 +18,7 @@ import {
   mapCpuAndMemory
 } from "../base/resources.js";
 import {getDefaultWorkerNodeSize, type PlatformWithEnabledComponents} from "../demand/platform.js";
-import {getNodeCatalog} from "./node-catalog.js";
+import {getNodeCatalog, relaxMemoryFloor} from "./node-catalog.js";
 import {
   computeApiServerCapacity,
   evaluateNodeGroupSizeFormula,
@@ -99,7 +99,7 @@ function sizeRequestedCompactNode(
     (context.scenario.managementTopology === "single-node"
       ? createValueCitingScenarioField("managementTopology", "Single-node topology", "nodes", 1)
       : getEtcdMemberCount(context));
-  const floor = {vcpu: rule("compact-vcpu-floor"), memoryGiB: rule("compact-memory-floor")};
+  const floor = {vcpu: rule("compact-vcpu-floor"), memoryGiB: relaxMemoryFloor(rule("compact-memory-floor"), context)};
 
   const required = sizeCompactNodeForLoad(group, platform, nodes);
   const sizes = mapCpuAndMemory((key) =>

@@ -1,38 +1,37 @@
 // Lists the node sizes that a plan can order, and rounds a required size up to one of them.
 
-import {greatest, sort} from "d3-array";
+import {greatest, min, sort} from "d3-array";
 import type {Formula} from "../../common/engine/formula.js";
 import {memoize} from "../../common/engine/memoize.js";
-import type {Operand} from "../../common/engine/value.js";
 import {
   createValueCitingScenarioField,
   createValueCitingTableCell,
   figure,
+  type ModelValue,
+  type Operand,
   toNumberFromOneSample
 } from "../../common/engine/value.js";
 import {getModelParameterValue} from "../../inputs/catalog/lookup.js";
-import type {PriceBook} from "../../inputs/catalog/price-books.js";
-import {getPriceTablePath} from "../../inputs/catalog/price-books.js";
+import {getPriceTablePath, type PriceBook} from "../../inputs/catalog/price-books.js";
 import type {InstanceTypeRow} from "../../inputs/catalog/price-schemas.js";
-import type {FieldKey} from "../../inputs/scenario/fields.js";
+import type {FieldKey, Scenario} from "../../inputs/scenario/fields.js";
 import {findPoolSettings, toDiskGB} from "../../inputs/scenario/pool-choices.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
-import type {NodeShape, VmSize} from "../../inputs/scenario/vm-sizes.js";
 import {
   hasChargebackPrices,
   listCustomVmSizes,
+  type NodeShape,
   parseNodeShape,
-  standardVmSizes
+  standardVmSizes,
+  type VmSize
 } from "../../inputs/scenario/vm-sizes.js";
 import type {BomComponentRole} from "../../inputs/tiers/registry.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
 import type {ChosenNodeSize, HardwareChoice} from "../base/bill.js";
 import {nodeGroupSizeFieldLabels} from "../base/guide.js";
-import type {SettingsContext} from "../base/planner.js";
-import {cacheInPlanner} from "../base/planner.js";
+import {cacheInPlanner, type SettingsContext} from "../base/planner.js";
 import {findPriceRegion} from "../base/price-regions.js";
-import type {CpuAndMemory, CpuOrMemoryKey} from "../base/resources.js";
-import {mapCpuAndMemory} from "../base/resources.js";
+import {type CpuAndMemory, type CpuOrMemoryKey, mapCpuAndMemory} from "../base/resources.js";
 import {listAllowedInstanceTypes} from "./instance-families.js";
 
 /** The sizes that automatic node pools are chosen from. */
@@ -186,12 +185,29 @@ function findLargestAvailableNode(
 function findStandardWorker(sizes: readonly NodeShape[], {scenario, catalog}: CatalogContext): CpuAndMemory {
   const preferred = {
     vcpu: getModelParameterValue(catalog, "worker-vcpu"),
-    memoryGiB: getModelParameterValue(catalog, "worker-memory")
+    memoryGiB: relaxMemoryFloor(getModelParameterValue(catalog, "worker-memory"), {scenario})
   };
   const shape = mapCpuAndMemory((key) => toNumberFromOneSample(preferred[key]));
   const bought = sizes.find((size) => holds(size, shape)) ?? findLargest(sizes);
   if (!bought || (holds(shape, bought) && holds(bought, shape))) return preferred;
   return citeSize("Standard worker", scenario.vmSizes.length ? "vmSizes" : "instanceFamilies", bought);
+}
+
+/** A size within this fraction of a minimum has the same nominal size, as 16,000 MiB and 16 GiB do. */
+const NOMINAL_SIZE_FRACTION = 0.95;
+
+/** Lowers a minimum memory (GiB) to that of a VM size of the user's that nominally meets it. Never pass it a load. */
+export function relaxMemoryFloor(
+  floor: ModelValue,
+  {scenario}: {readonly scenario: Pick<Scenario, "vmSizes">}
+): ModelValue {
+  const gib = toNumberFromOneSample(floor);
+  const nominal = min(listCustomVmSizes(scenario.vmSizes), ({memoryGiB}) =>
+    memoryGiB < gib && memoryGiB >= NOMINAL_SIZE_FRACTION * gib ? memoryGiB : undefined
+  );
+  return nominal === undefined
+    ? floor
+    : createValueCitingScenarioField("vmSizes", `Your VM size that counts as ${gib} GiB`, "GiB", nominal);
 }
 
 function createIntegerRounding(largest: CpuAndMemory): NodeCatalog["roundUp"] {

@@ -34,6 +34,7 @@ import {
 } from "../demand/platform.js";
 import {lowerTargetForHeadroom} from "./margins.js";
 import {estimateMonitoringRequests, sizePrometheusVolumeGB} from "./monitoring-pods.js";
+import {getNodeCatalog, relaxMemoryFloor} from "./node-catalog.js";
 
 /** The node count of a node group, with the vCPU, memory (GiB) and disk (GB) of each node. */
 export type NodeCountAndSize<T = Operand> = Readonly<Record<NodeGroupSizeField, T>>;
@@ -92,17 +93,16 @@ export function evaluateNodeGroupSizeFormula(
 }
 
 export function clampNodeSize(group: NodeGroupSizingInput, column: CpuOrMemoryKey, size: Operand): Operand {
-  const kind = column === "vcpu" ? "vcpu" : "memory";
-  const {rule} = group.context;
+  const floor = getMinimumWorkerCountAndSize(group.context)[column];
   return evaluateNodeGroupSizeFormula(group, column)`
-    min(max({minimum}${rule(`node-${kind}-floor`)}, {required size}${size}), {maximum}${group.maxNodeSize[column]})`;
+    min(max({minimum}${floor}, {required size}${size}), {maximum}${group.maxNodeSize[column]})`;
 }
 
 /** Returns the vCPU and unrounded memory (GiB) that an etcd member requires. The vCPU comes from etcd's hardware guide. */
 export function computeEtcdMemberCapacity(group: NodeGroupSizingInput): CpuAndMemory<Operand> {
   const {demand, context} = group;
   const memoryGiB = figure("Memory required per etcd member", "GiB")`
-    max({minimum}${context.rule("etcd-memory-floor")}, {usage}${demand.etcdMemoryGiB} / {target utilization}${context.limit("api-memory")}%)`;
+    max({minimum}${relaxMemoryFloor(context.rule("etcd-memory-floor"), context)}, {usage}${demand.etcdMemoryGiB} / {target utilization}${context.limit("api-memory")}%)`;
   return {vcpu: selectEtcdVcpu(group), memoryGiB};
 }
 
@@ -110,12 +110,16 @@ export function computeEtcdMemberCapacity(group: NodeGroupSizingInput): CpuAndMe
 export function sizeDedicatedEtcdNodes(group: NodeGroupSizingInput, members: Operand): NodeCountAndSize {
   const {memoryGiB} = computeEtcdMemberCapacity(group);
   const example = selectEtcdExampleMachine(group);
+  // VM sizes do the rounding if there are any.
+  const required = getNodeCatalog(group.context).sizes
+    ? memoryGiB
+    : evaluateNodeGroupSizeFormula(group, "memoryGiB", roundSizeUpToIntegerFormula, memoryGiB);
 
   return {
     nodes: members,
     vcpu: example.vcpu,
     memoryGiB: evaluateNodeGroupSizeFormula(group, "memoryGiB")`
-      max({memory in etcd's hardware guide}${example.memoryGiB}, ceil({required memory}${memoryGiB}))`,
+      max({memory in etcd's hardware guide}${example.memoryGiB}, {required memory}${required})`,
     storageGB: sizeEtcdDisk(group)
   };
 }
@@ -237,11 +241,11 @@ function sizeDiskWithVolumes(group: NodeGroupSizingInput, volumes: Operand): Ope
   return evaluateNodeGroupSizeFormula(group, "storageGB", maxFormula, rule("node-storage-floor"), both);
 }
 
-export function getMinimumWorkerCountAndSize({rule}: ClusterContext): NodeCountAndSize<ModelValue> {
+export function getMinimumWorkerCountAndSize({rule, scenario}: ClusterContext): NodeCountAndSize<ModelValue> {
   return {
     nodes: rule("controller-nodes"),
     vcpu: rule("node-vcpu-floor"),
-    memoryGiB: rule("node-memory-floor"),
+    memoryGiB: relaxMemoryFloor(rule("node-memory-floor"), {scenario}),
     storageGB: rule("node-storage-floor")
   };
 }
@@ -330,7 +334,13 @@ function selectEtcdVcpu({demand, context: {catalog}}: NodeGroupSizingInput): Low
 }
 
 /** Returns the size of the example machine in etcd's hardware guide for the stored data and the request rate. */
-function selectEtcdExampleMachine({demand, context: {catalog}}: NodeGroupSizingInput): CpuAndMemory<Operand> {
+function selectEtcdExampleMachine({demand, context}: NodeGroupSizingInput): CpuAndMemory<Operand> {
+  const {catalog} = context;
+  const readSize = (row: EtcdClass, key: CpuOrMemoryKey) => {
+    const size = createValueCitingTableCell(ETCD_CLASSES_FILE, row, key);
+    return key === "memoryGiB" ? relaxMemoryFloor(size, context) : size;
+  };
+
   const rows = buildLowLikelyHigh((level) =>
     branchOnModelValues(
       (dataMB, perSecond) => findEtcdHardwareClass(dataMB, perSecond, catalog),
@@ -345,7 +355,7 @@ function selectEtcdExampleMachine({demand, context: {catalog}}: NodeGroupSizingI
         `${upperFirst(cpuAndMemoryLabels[key])} per dedicated etcd node`,
         cpuAndMemoryUnits[key],
         createEtcdExampleMachineFormula(rows[level].id),
-        createValueCitingTableCell(ETCD_CLASSES_FILE, rows[level], key),
+        readSize(rows[level], key),
         demand.etcdCleanMB[level],
         demand.peakWritesPerSecond[level]
       )

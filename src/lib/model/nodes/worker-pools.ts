@@ -87,7 +87,7 @@ export function buildWorkerPool(
 }
 
 /** Returns the minimums of a calculated worker pool, and the node size beyond which it adds nodes. */
-function getWorkerPoolRules(
+export function getWorkerPoolRules(
   role: BomComponentRole,
   demand: TraceableManagementClusterDemand,
   context: ClusterContext
@@ -110,7 +110,8 @@ function getWorkerPoolRules(
     const {nodes} = lookUpVendorRecommendedNodeSize(platform.row.id, demand, context);
     return {minNodes: nodes, minSize: computeVendorWorkerSize(demand, context), maxSize: largest};
   }
-  if (!platform.components.length) return growing;
+  // NKP Starter has only small autoscaler pods, which do not call for standard workers.
+  if (platform.components.every(({row}) => row.id === "nkp-autoscaler")) return growing;
 
   const minNodes =
     platform.row.workers === null ? minimum.nodes : createValueCitingTableCell(PLATFORMS_FILE, platform.row, "workers");

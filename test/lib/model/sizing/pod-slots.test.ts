@@ -5,6 +5,8 @@ import {parseScenarioFile} from "../../../../src/lib/inputs/scenario/file.js";
 import {parseScenarioQuery} from "../../../../src/lib/inputs/scenario/link.js";
 import {planInstalledNodes} from "../../../../src/lib/model/plan/existing-design.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
+import {proposeHigherPodLimit} from "../../../../src/lib/notices/pod-limit.js";
 import {formatBomAsCsv} from "../../../../src/lib/outputs/bom.js";
 import {catalog} from "../../../support/library.js";
 
@@ -117,5 +119,27 @@ describe("the BOM's CSV", () => {
 
   test("has no such column on another platform", () => {
     expect(readRows({etcdNodes: "own", platform: "flux"})[0]).not.toContain("Installation");
+  });
+});
+
+describe("250 pods per node", () => {
+  const edge = {clusters: 3_000, machines: 9_000};
+  const hasNotice = (input: ScenarioInput) => listNotices(plan(input, catalog)).some(({code}) => code === "pod-limit");
+
+  test("NKP Starter needs five workers for 300 autoscalers", () => {
+    expect(countNodes({platform: "nkp-starter", clusters: 300})).toBe(5);
+  });
+
+  test("is proposed if pod slots decide, and halves the workers", () => {
+    const change = proposeHigherPodLimit(plan(edge, catalog), catalog);
+    expect(hasNotice(edge)).toBe(true);
+    expect(change).toEqual({overrides: {"rule/node-pods": 250}});
+    expect(countNodes({...edge, ...change})).toBeLessThanOrEqual((countNodes(edge) ?? 0) / 2);
+    expect(proposeHigherPodLimit(plan({...edge, ...change}, catalog), catalog)).toBeUndefined();
+  });
+
+  test.each([{}, {...edge, components: OFF}, {...edge, pools: ["platform=30"]}])("is not proposed for %j", (input) => {
+    expect(proposeHigherPodLimit(plan(input, catalog), catalog)).toBeUndefined();
+    expect(hasNotice(input)).toBe(false);
   });
 });

@@ -3,7 +3,12 @@
 import {sum} from "d3-array";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {usesBareMetalNodes} from "../../../inputs/scenario/scenario.js";
-import {getHypervisorName, HYPERVISOR_LICENSE_NAME, hasHypervisorLicensePrice} from "../../../model/cost/licenses.js";
+import {
+  getHypervisorName,
+  getLicensedCores,
+  HYPERVISOR_LICENSE_NAME,
+  hasHypervisorLicensePrice
+} from "../../../model/cost/licenses.js";
 import type {Plan} from "../../../model/plan/values.js";
 import {roundToNearestCent} from "../prepayments.js";
 import type {Holding, UndatedItem} from "./item.js";
@@ -21,6 +26,7 @@ export function addHypervisorLicense(item: UndatedItem, {cost, scenario}: Plan, 
     line.kind === "licence" && line.region === servers.region ? line.month.plan : 0
   );
   const monthly = roundToNearestCent((usd * quantity) / servers.hosts.plan);
+  const cores = getLicensedCores(servers.cores, region, scenario, catalog);
   const license: UndatedItem = {
     kind: "license",
     name: HYPERVISOR_LICENSE_NAME,
@@ -28,8 +34,8 @@ export function addHypervisorLicense(item: UndatedItem, {cost, scenario}: Plan, 
     region,
     unit: "cores",
     ...(!hasHypervisorLicensePrice(scenario, catalog.prices) && {priceNote: "Not priced"}),
-    quantity: quantity * servers.cores,
-    total: total && total * servers.cores,
+    quantity: quantity * cores,
+    total: total && total * cores,
     upfront: 0,
     monthly
   };

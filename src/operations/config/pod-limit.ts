@@ -1,0 +1,67 @@
+// Configures the kubelet and the pod network for the number of pods per node that the plan assumes.
+
+import {sum} from "d3-array";
+import {getModelParameterRow} from "../../lib/inputs/catalog/lookup.js";
+import type {BomComponentRole} from "../../lib/inputs/tiers/registry.js";
+import {createSizingContext} from "../../lib/model/base/context.js";
+import type {ClusterTemplatePatch} from "./clusters/patches.js";
+import {type ConfigGenerationInputs, findPlatformInstaller} from "./context.js";
+import {hasWorkerNodes, listNodePools} from "./node-pools.js";
+import type {ManifestTemplateParams} from "./template-renderer.js";
+
+const KUBELET_MAX_PODS = 110;
+const NKP_MAX_PODS = 250;
+const DEFAULT_NODE_MASK = 24;
+/** The prefix length of the pod network in the cluster templates. */
+const POD_NETWORK_MASK = 16;
+
+/** Returns the kubelet's maxPods for a node pool, or `undefined` if the default applies. */
+export function findMaxPods(role: BomComponentRole, context: ConfigGenerationInputs): number | undefined {
+  if (role === "control-plane" && hasWorkerNodes(context)) return undefined;
+  const catalog = createSizingContext(context.plan.scenario, context.catalog).catalog;
+  const {value} = getModelParameterRow(catalog, role === "hosted-control-planes" ? "hosted-node-pods" : "node-pods");
+  return value === KUBELET_MAX_PODS ? undefined : Math.floor(value);
+}
+
+/** Returns the prefix length that gives a node two addresses per pod, or `undefined` if the default does or NKP sets it. */
+export function findNodeMask(context: ConfigGenerationInputs): number | undefined {
+  const mask = 32 - Math.ceil(Math.log2(2 * (findMaxPods("platform", context) ?? KUBELET_MAX_PODS)));
+  return mask < DEFAULT_NODE_MASK && !findPlatformInstaller(context) ? mask : undefined;
+}
+
+/** Returns the patches that add --max-pods to a pool's kubelet flags, which are a map in v1beta1 and later a list. */
+export function buildMaxPodsPatches(
+  role: BomComponentRole,
+  versions: readonly string[],
+  context: ConfigGenerationInputs
+): ClusterTemplatePatch[] {
+  const maxPods = findMaxPods(role, context);
+  if (maxPods === undefined) return [];
+
+  const isControlPlane = role === "control-plane";
+  const configurations = isControlPlane
+    ? ["/spec/kubeadmConfigSpec/initConfiguration", "/spec/kubeadmConfigSpec/joinConfiguration"]
+    : ["/spec/template/spec/joinConfiguration"];
+  return versions.map((version) => ({
+    kind: isControlPlane ? "KubeadmControlPlane" : "KubeadmConfigTemplate",
+    version,
+    operations: configurations.map((configuration) => ({
+      op: "add",
+      path: `${configuration}/nodeRegistration/kubeletExtraArgs/${version === "v1beta1" ? "max-pods" : "-"}`,
+      value: version === "v1beta1" ? String(maxPods) : {name: "max-pods", value: String(maxPods)}
+    }))
+  }));
+}
+
+/** Returns the parameters of the notices about a pod limit other than the default. */
+export function buildPodLimitParams(context: ConfigGenerationInputs): ManifestTemplateParams {
+  const maxPods = findMaxPods("platform", context);
+  const nodeMask = findNodeMask(context) ?? DEFAULT_NODE_MASK;
+  const nodes = maxPods ? sum(listNodePools(context), ({count}) => count) : 0;
+  return {
+    maxPods,
+    nodeMask,
+    lacksPodRanges: nodes >= 2 ** (nodeMask - POD_NETWORK_MASK),
+    exceedsNkpPods: (maxPods ?? 0) > NKP_MAX_PODS && findPlatformInstaller(context) !== undefined
+  };
+}

@@ -1,0 +1,52 @@
+import {describe, expect, test} from "vitest";
+import {withPriceBooks} from "../../../../src/lib/inputs/catalog/catalog-prices.js";
+import {cloudProviders} from "../../../../src/lib/inputs/catalog/price-books.js";
+import {mapToPriceRegion} from "../../../../src/lib/model/base/price-regions.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
+import {priceBook} from "../../../support/library.js";
+
+describe("price regions", () => {
+  test.each([
+    ["gcp", "europe-west3-b", "europe-west3", "name"],
+    ["gcp", "us-east4-a", "us-east4", "name"],
+    ["gcp", "europe-west10", "europe-west3", "nearest"],
+    ["gcp", "europe-west2-c", "europe-west1", "nearest"],
+    ["azure", "West Europe", "westeurope", "name"],
+    ["azure", "(US) East US 2", "eastus2", "name"],
+    ["azure", "eastus-2", "eastus", "name"],
+    ["azure", "uksouth", "westeurope", "nearest"],
+    ["azure", "France Central", "westeurope", "nearest"],
+    ["azure", "swedencentral", "westeurope", "nearest"],
+    ["azure", "West US 3", "westus2", "nearest"],
+    ["aws", "Europe (Ireland)", "eu-west-1", "name"],
+    ["aws", "US East (N. Virginia)", "us-east-1", "name"],
+    ["aws", "South America (São Paulo)", "us-east-1", "nearest"],
+    ["aws", "prod-eu-central-1a", "eu-central-1", "name"],
+    ["aws", "ap-northeast-2", "ap-northeast-1", "nearest"],
+    ["oci", "Germany Central (Frankfurt)", "eu-frankfurt-1", "name"],
+    ["oci", "UK-LONDON-1-AD-2", "uk-london-1", "name"],
+    ["oci", "US-ASHBURN-AD-3", "us-ashburn-1", "name"],
+    ["hetzner", "fsn1-dc14", "fsn1", "name"],
+    ["aws", "dc1", "us-east-1", "default"]
+  ] as const)("%s prices %s as %s", async (cloud, name, priceRegion, origin) => {
+    expect(mapToPriceRegion({name, share: 1}, await priceBook(cloud))).toMatchObject({priceRegion, origin});
+  });
+
+  test.each(cloudProviders)("every region of %s has instances and a price, even an unknown one", async (provider) => {
+    const book = await priceBook(provider);
+    const priced = withPriceBooks(catalog, [book]);
+    const rows = [...book.regions, ...(book.unpricedRegions ?? [])].filter(({id}) => id.startsWith(provider));
+
+    for (const priceRegion of [...rows.map(({id}) => id.slice(provider.length + 1)), "atlantis"]) {
+      const result = plan({provider, regions: [{name: "main", share: 1, priceRegion}]}, priced);
+      expect(result.cost?.unpriced, priceRegion).toEqual([]);
+      expect(result.cost?.month.plan).toBeGreaterThan(0);
+
+      const isReported = listNotices(result).some(
+        ({code, message}) => code.startsWith("price-region") && message.includes(priceRegion)
+      );
+      expect(isReported, priceRegion).toBe(!book.regions.some(({region}) => region === priceRegion));
+    }
+  });
+});
