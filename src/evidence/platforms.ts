@@ -37,5 +37,5 @@ export function predictPlatformGB({platform}: Plan): LowLikelyHigh {
 export function predictAutoscalerMiB({platform}: Plan): LowLikelyHigh {
   const part = platform?.parts.find(({id}) => id === "nkp-autoscaler");
   const {low, plan: likely, high} = requireDefined(part, "Cluster Autoscaler").memoryGiB;
-  return multiply({low, likely, high}, 1_024);
+  return {low: 1_024 * low, likely: 1_024 * likely, high: 1_024 * high};
 }

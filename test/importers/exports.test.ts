@@ -8,6 +8,7 @@ import {parseHostList} from "../../src/importers/hosts.js";
 import {parseVmSizeList} from "../../src/importers/vm-sizes.js";
 import {plan} from "../../src/lib/model/plan/plan.js";
 import {cliFiles} from "../support/cli-files.js";
+import {catalog, operations} from "../support/library.js";
 
 const read = (name: string) => readFileSync(`test/fixtures/lists/${name}`, "utf8");
 const readHosts = (text: string) => parseHostList(text, operations).value;

@@ -5,7 +5,7 @@ import {runCliCommand} from "../../src/cli/run.js";
 import {buildPriceTableParseOptions, parseVendorQuote} from "../../src/importers/quote.js";
 import {decodeTableFile} from "../../src/lib/common/text/table-file.js";
 import {cliFiles} from "../support/cli-files.js";
-import {priceBook} from "../support/library.js";
+import {catalog, operations, priceBook} from "../support/library.js";
 
 const book = await priceBook("onprem");
 const parse = (text: string) => parseVendorQuote(text, book, operations);

@@ -24,6 +24,7 @@ import {
   listNodePools
 } from "./node-pools.js";
 import {generateArgoCdHelmValues} from "./platform/argo-cd.js";
+import {findMaxPods} from "./pod-limit.js";
 import {createKustomizationFile, renderTextTemplate, toYaml} from "./template-renderer.js";
 
 /**
@@ -69,7 +70,15 @@ function generateNodePoolValues(context: ConfigAndAlertGenerationInputs): Config
       doesPriceBookMatchProvider(context) ? pool.instanceType : undefined,
       context
     );
-    return [id, {replicas: count, ...size, machineSpec}];
+    return [
+      id,
+      {
+        replicas: count,
+        ...size,
+        maxPods: pool.role === "etcd" ? undefined : findMaxPods(pool.role, context),
+        machineSpec
+      }
+    ];
   });
   return createConfigFile({
     path: "values/node-pools.yaml",

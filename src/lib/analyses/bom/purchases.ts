@@ -17,11 +17,11 @@ import {describeServerSize} from "../../inputs/scenario/server-spec.js";
 import {countFleetMachines, createSizingContext} from "../../model/base/context.js";
 import type {CostLineItem} from "../../model/cost/cost.js";
 import type {ServersToBuyInRegion} from "../../model/cost/hosts.js";
+import {getLicensedCores} from "../../model/cost/licensed-cores.js";
 import {
   countLicenseUnits,
   getHypervisorName,
   getLicenseCostLineId,
-  getLicensedCores,
   getLicenseUnitName,
   HYPERVISOR_LICENSE_NAME,
   HYPERVISOR_LICENSE_PRICE_ID,

@@ -1,7 +1,6 @@
 // Rounds disks up to the sizes that people order. A cloud bills that size.
 
 import {sum} from "d3-array";
-import type {VmsProvisionedForBomLine} from "./purchase-summary.js";
 
 export const DISK_SIZE_INCREMENT_GIB = 10;
 
@@ -17,8 +16,13 @@ export function roundUpToOrderableDiskGiB(sizeGiB: number): number {
 export const formatOrderableDiskExpression = (gib: string): string =>
   `min(${DISK_SIZE_INCREMENT_GIB} × ceil(${gib} / ${DISK_SIZE_INCREMENT_GIB}), 2^ceil(log2(max(1, ${gib}))))`;
 
+interface VmDisks {
+  readonly disk: {readonly sizeGiB: {readonly plan: number}} | null;
+  readonly systemDisk: {readonly sizeGiB: number} | null;
+}
+
 /** Returns the disk space to order for one VM in GiB: its data disk plus its boot disk. */
-export function computeDiskPerVmGiB({disk, systemDisk}: Pick<VmsProvisionedForBomLine, "disk" | "systemDisk">): number {
+export function computeDiskPerVmGiB({disk, systemDisk}: VmDisks): number {
   return sum([disk?.sizeGiB.plan ?? 0, systemDisk?.sizeGiB ?? 0], roundUpToOrderableDiskGiB);
 }
 

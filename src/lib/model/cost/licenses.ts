@@ -2,14 +2,7 @@
 // clusters are a separate total, because the plan covers only the management plane.
 
 import {createExactLowPlanHigh, type LowPlanHigh} from "../../common/engine/estimates.js";
-import {
-  createValueCitingScenarioField,
-  evaluateAsNumbers,
-  figure,
-  type ModelValue,
-  toLowPlanHigh
-} from "../../common/engine/value.js";
-import {getModelParameterValue} from "../../inputs/catalog/lookup.js";
+import {createValueCitingScenarioField, figure, type ModelValue, toLowPlanHigh} from "../../common/engine/value.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {PriceBook} from "../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
@@ -18,14 +11,12 @@ import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import {resolvePlatformId} from "../../inputs/scenario/platform.js";
 import {licenseUnits} from "../../inputs/scenario/price-fields.js";
 import {getRegionProvider} from "../../inputs/scenario/region-providers.js";
-import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
 import {countFleetMachines, createSizingContext, getWorkloadWorkerVcpu} from "../base/context.js";
 import {isControlPlaneOrEtcdBomRole} from "./host-packing.js";
 import {
   attributeCostToRegion,
   createCostLine,
   type PricingContext,
-  type RateContext,
   sumCostAmounts,
   type TraceableCostLine,
   userSuppliedPriceCitation
@@ -69,22 +60,6 @@ export function listWorkerMachines<Line extends Machines[number]>(machines: read
     (line) => isWorker(line) || (line.role === "control-plane" && !withWorkers.has(line.managementCluster))
   );
 }
-
-/** Returns the cores to license on one server of a region. vSphere has a minimum. */
-export function countLicensedCores(
-  cores: ModelValue,
-  region: string,
-  {scenario, catalog}: Pick<RateContext, "scenario" | "catalog">
-): ModelValue {
-  const provider = getRegionProvider(region, {...scenario, regions: []});
-  if (provider !== "vsphere" || usesBareMetalNodes(scenario)) return cores;
-  return figure("Licensed cores per server", "cores")`
-    max({cores}${cores}, {vSphere's minimum}${getModelParameterValue(catalog, "vsphere-min-cores")})`;
-}
-
-/** Returns `countLicensedCores()` for a server of a finished plan. */
-export const getLicensedCores = (cores: number, region: string, scenario: Scenario, catalog: Catalog): number =>
-  evaluateAsNumbers(() => countLicensedCores(cores, region, createSizingContext(scenario, catalog)));
 
 /** Counts the vCPU or cores to license, on the workload clusters' workers or on the management plane's `machines`. */
 export function countLicenseUnits(

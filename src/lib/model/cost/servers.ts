@@ -18,7 +18,7 @@ import {
 import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
 import {listFleetProviders} from "../../inputs/scenario/region-providers.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
-import {countLicensedCores} from "./licenses.js";
+import {countLicensedCores} from "./licensed-cores.js";
 import {cacheByRates} from "./price-cache.js";
 import {
   createCostLine,

@@ -3,7 +3,7 @@ import {listPurchases} from "../../../../src/lib/analyses/bom/purchases.js";
 import {withPriceBooks} from "../../../../src/lib/inputs/catalog/catalog-prices.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {priceBook} from "../../../support/library.js";
+import {catalog, priceBook} from "../../../support/library.js";
 
 const onprem = withPriceBooks(catalog, [await priceBook("onprem")]);
 const findLicense = (kind: string, input: ScenarioInput) =>

@@ -4,7 +4,7 @@ import {cloudProviders} from "../../../../src/lib/inputs/catalog/price-books.js"
 import {mapToPriceRegion} from "../../../../src/lib/model/base/price-regions.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
-import {priceBook} from "../../../support/library.js";
+import {catalog, priceBook} from "../../../support/library.js";
 
 describe("price regions", () => {
   test.each([

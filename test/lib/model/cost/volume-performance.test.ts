@@ -6,7 +6,7 @@ import {cloudProviders} from "../../../../src/lib/inputs/catalog/price-books.js"
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {findMachines} from "../../../../src/lib/model/cost/bom-costs.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {priceBook} from "../../../support/library.js";
+import {catalog, priceBook} from "../../../support/library.js";
 
 const fleets: ScenarioInput[] = [
   {clusters: 10},

@@ -3,12 +3,8 @@
 import {sum} from "d3-array";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {usesBareMetalNodes} from "../../../inputs/scenario/scenario.js";
-import {
-  getHypervisorName,
-  getLicensedCores,
-  HYPERVISOR_LICENSE_NAME,
-  hasHypervisorLicensePrice
-} from "../../../model/cost/licenses.js";
+import {getLicensedCores} from "../../../model/cost/licensed-cores.js";
+import {getHypervisorName, HYPERVISOR_LICENSE_NAME, hasHypervisorLicensePrice} from "../../../model/cost/licenses.js";
 import type {Plan} from "../../../model/plan/values.js";
 import {roundToNearestCent} from "../prepayments.js";
 import type {Holding, UndatedItem} from "./item.js";
