@@ -84,7 +84,7 @@ describe("headroom prices", () => {
     const {book} = loadCustomPriceBook(text, await loadBuiltInPriceBook("azure"));
     const findPrice = (term: string) =>
       book.instances.find(({id}) => id === `azure/westeurope/Standard_D4s_v5/${term}`);
-    expect(findPrice("on-demand")).toMatchObject({usd: 0.25, asOf: "2026-12-01", allUpfront: false});
+    expect(findPrice("on-demand")).toMatchObject({usd: 0.25, asOf: "2026-12-22", allUpfront: false});
     // The reservation costs $1,314 for 8,760 hours.
     expect(findPrice("1yr")).toMatchObject({usd: 0.15, allUpfront: true});
     expect(requests[0]?.searchParams.get("$filter")).toContain("armRegionName eq 'westeurope'");

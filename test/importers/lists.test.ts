@@ -135,7 +135,7 @@ describe("list import in headroom plan", () => {
     [
       "book",
       "quote.csv",
-      "--prices onprem/server-usd:13909.75,onprem/cores:64,onprem/memory-gib:768,onprem/disk-tb:7.68. "
+      "--prices onprem/server-usd:13909.75,onprem/cores:64,onprem/memory-gib:768,onprem/disk-tb:7.68"
     ]
   ])("--%s explains why it rejects %j", async (flag, source, cause) => {
     await expect(importList(flag, source)).rejects.toThrow(cause);

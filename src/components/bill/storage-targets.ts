@@ -2,11 +2,11 @@
 
 import {
   describeGoverningEtcdTarget,
-  findRecoveryThroughputTarget,
   findScalingGuideDiskTargets,
   isComparedWithScalingGuide,
   listDiskRequirements,
-  type ScalingGuideDiskTargets
+  type ScalingGuideDiskTargets,
+  selectThroughputField
 } from "../../lib/analyses/bom/disk-targets.js";
 import {getEtcdDiskTargetExplanationPath, getPerDiskGiBExplanationPath} from "../../lib/analyses/bom/explain.js";
 import {describeEtcdDiskTargets} from "../../lib/analyses/bom/prerequisites.js";
@@ -57,7 +57,7 @@ export function renderDiskRequirementsTable({plan, catalog}: PlanRenderContext):
     "Size (GiB)": renderExplainableNumber(sizeGiB, getPerDiskGiBExplanationPath(line.id)),
     Type: line.storageClass || "Any",
     "Min. write IOPS": renderExplainableNumber(line.iops, `bill.${line.id}.iops`),
-    "Min. write MB/s": renderMinimumThroughput(line, plan),
+    "Min. write MB/s": renderMinimumThroughput(line),
     "p99 write latency": renderExplainableNumber(line.latencyMs, `bill.${line.id}.latencyMs`, formatMaxLatency),
     ...buildCloudDiskCells(line.id, plan, catalog),
     ...(showsGuide && {[`NKP scaling guide (${guideTier})`]: line.hostsEtcd ? guideCell(guide) : "–"})
@@ -75,11 +75,9 @@ export function renderDiskRequirementsTable({plan, catalog}: PlanRenderContext):
   );
 }
 
-function renderMinimumThroughput(line: PlanBomLine, plan: Plan): HTMLElement | string {
-  const recovery = findRecoveryThroughputTarget(line, plan);
-  return recovery
-    ? renderExplainableNumber(Number(recovery.value), getPlanPathOfPerformanceTarget(recovery))
-    : renderExplainableNumber(line.writeMBps, `bill.${line.id}.writeMBps`);
+function renderMinimumThroughput(line: PlanBomLine): HTMLElement | string {
+  const field = selectThroughputField(line);
+  return renderExplainableNumber(line[field], `bill.${line.id}.${field}`);
 }
 
 /** Returns the cells that name a cloud disk's volume type and limits. Its `Type` replaces the generic disk class. */

@@ -3,10 +3,10 @@
 import {sort} from "d3-array";
 import {
   describeGoverningEtcdTarget,
-  findRecoveryThroughputTarget,
   findScalingGuideDiskTargets,
   isComparedWithScalingGuide,
-  type ScalingGuideDiskTargets
+  type ScalingGuideDiskTargets,
+  selectThroughputField
 } from "../analyses/bom/disk-targets.js";
 import {type DiskVerdicts, judgeUserDisk, type UserDisk} from "../analyses/bom/disk-verdict.js";
 import {endpointItemNames, listEndpointRows} from "../analyses/bom/endpoints.js";
@@ -71,8 +71,8 @@ export function listDatedStorageRows(
     return listVolumeRows(plan, catalog).map((row) => ({
       ...date,
       ...row,
-      minWriteMBps: row.line && (Number(findRecoveryThroughputTarget(row.line, plan)?.value) || row.line.writeMBps),
-      ...(row.line?.hostsEtcd && getEtcdDiskTargets(plan.bill, plan)),
+      minWriteMBps: row.line && row.line[selectThroughputField(row.line)],
+      ...(row.line && getEtcdDiskTargets([row.line], plan)),
       ...(row.line?.hostsEtcd && etcd)
     }));
   });

@@ -23,9 +23,9 @@ describe("disks in machine templates", () => {
     expect(buildEtcdMachine("azure")).toMatchObject({
       osDisk: {diskSizeGB: 1_024, managedDisk: {storageAccountType: "Premium_LRS"}}
     });
-    expect(buildEtcdMachine("gcp")).toMatchObject({rootDeviceType: "pd-balanced", rootDeviceSize: 466});
+    expect(buildEtcdMachine("gcp")).toMatchObject({rootDeviceType: "pd-balanced", rootDeviceSize: 470});
     expect(buildEtcdMachine("oci")).toMatchObject({
-      bootVolumeSizeInGBs: "466",
+      bootVolumeSizeInGBs: "470",
       instanceSourceViaImageConfig: {bootVolumeVpusPerGB: 10}
     });
   });

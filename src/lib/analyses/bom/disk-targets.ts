@@ -10,7 +10,6 @@ import {getHostRegion} from "../../model/base/host-region.js";
 import {findMachines} from "../../model/cost/bom-costs.js";
 import {roundUpToOrderableDiskGiB} from "../../model/cost/disk-size.js";
 import {resolvePlatformId} from "../../model/demand/platform.js";
-import type {PerformanceTarget} from "../../model/demand/targets.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {type BomTierId, buildBom} from "./bom.js";
 import {getBomLineName} from "./groups.js";
@@ -74,14 +73,9 @@ export function getRequiredDiskGiB(plan: Plan, lineId: string): number {
   return vm?.disk?.sizeGiB.plan ?? vm?.systemDisk?.sizeGiB ?? 0;
 }
 
-/** Returns the snapshot throughput target of an etcd disk, if that is more than the disk's load requires. */
-export function findRecoveryThroughputTarget(
-  {hostsEtcd, writeMBps}: PlanBomLine,
-  {targets}: Plan
-): PerformanceTarget | undefined {
-  const recovery = targets.find(({metric}) => hostsEtcd && metric === "recovery-throughput");
-  return recovery && Number(recovery.value) > (writeMBps ?? 0) ? recovery : undefined;
-}
+/** Returns the field of a BOM line that sets its disk's minimum throughput: its load, or etcd's recovery target. */
+export const selectThroughputField = ({writeMBps = 0, recoveryMBps = 0}: PlanBomLine): "writeMBps" | "recoveryMBps" =>
+  recoveryMBps > writeMBps ? "recoveryMBps" : "writeMBps";
 
 /** Returns whether the NKP scaling guide's disk targets concern a plan: if it runs NKP or is sized by the guide. */
 export function isComparedWithScalingGuide({scenario}: Plan): boolean {

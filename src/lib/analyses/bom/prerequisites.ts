@@ -1,5 +1,6 @@
 // Lists what a plan assumes but does not price, and the etcd disk targets that a vendor's IOPS figure does not cover.
 
+import {max} from "d3-array";
 import {formatNumber} from "../../common/text/format.js";
 import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
 import {getRegionPriceBookId, isHybridFleet} from "../../inputs/scenario/region-providers.js";
@@ -27,7 +28,7 @@ export function listPrerequisites({scenario, bill, demand}: Plan): ManagementClu
     scenario.priceBook === "onprem" &&
       !usesBareMetalNodes(scenario) &&
       hasQuorum &&
-      "Host anti-affinity rule for each pool"
+      "Host anti-affinity rules for control plane, etcd and metrics nodes"
   ];
   const onPremises = all.filter((id) =>
     bill.some(
@@ -67,7 +68,7 @@ export function getEtcdDiskTargets(lines: readonly PlanBomLine[], plan: Plan): E
   if (!lines.some((line) => line.hostsEtcd && !isProvidedByManagedService(line, plan))) return {};
   return {
     sequentialIops: findNumericPerformanceTarget(plan.targets, "sequential-iops"),
-    throughputMBps: findNumericPerformanceTarget(plan.targets, "recovery-throughput")
+    throughputMBps: max(lines, ({recoveryMBps}) => recoveryMBps)
   };
 }
 

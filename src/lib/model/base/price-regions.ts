@@ -98,8 +98,9 @@ function findPlace(
   if (own && match !== "similar") return at(own, priceRegion === undefined ? "name" : "set");
 
   const nearest = own ?? findNearestByCoordinates(location, book.regions);
-  const isSameCity = match === "place" && priceRegion === undefined && nearest?.place === location.place;
-  return at(nearest, isSameCity ? "name" : "nearest");
+  // A place in another cloud, such as "westeurope" on AWS, only says roughly where to deploy.
+  const isArea = priceRegion === undefined && !/\d/.test(name) && !location.id.startsWith(`${book.id}/`);
+  return at(nearest, isArea ? "name" : "nearest");
 }
 
 type Place = Pick<PriceRegionRow, "latitude" | "longitude">;

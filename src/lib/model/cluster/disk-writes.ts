@@ -64,7 +64,10 @@ export function estimateEtcdDiskWrites(
 ): DiskWriteRequirements {
   const iops = findNumericPerformanceTarget(targets, "iops") ?? null;
   const latencyMs = findNumericPerformanceTarget(targets, "fsync-p99") ?? null;
-  return iops === null ? {iops, latencyMs} : addEtcdThroughput(iops, latencyMs, context);
+  if (iops === null) return {iops, latencyMs};
+
+  const recoveryMBps = findNumericPerformanceTarget(targets, "recovery-throughput");
+  return {...addEtcdThroughput(iops, latencyMs, context), ...(recoveryMBps !== undefined && {recoveryMBps})};
 }
 
 function addEtcdThroughput(
@@ -99,7 +102,7 @@ function estimateHostedEtcdDiskWrites(
     / max(1, {workers}${nodes.plan} − 1))`;
   const iops = figure("Hosted etcd: IOPS per worker", "IOPS")`
     max({one busy member}${single.iops}, {members}${members} × {IOPS per member}${context.rule("hosted-etcd-iops")})`;
-  return addEtcdThroughput(iops, single.latencyMs, context);
+  return {...single, ...addEtcdThroughput(iops, single.latencyMs, context)};
 }
 
 function combineWrites([
@@ -109,6 +112,7 @@ function combineWrites([
   if (!others.length) return first;
   const collect = (key: keyof DiskWriteRequirements) => [first, ...others].flatMap((writes) => writes[key] ?? []);
   return {
+    ...first,
     iops: sumValues("IOPS", "IOPS", collect("iops")),
     writeMBps: sumValues("Peak write throughput", "MB/s", collect("writeMBps")),
     latencyMs: figure("Write latency (p99)", "ms", minFormula, ...collect("latencyMs"))
@@ -153,8 +157,7 @@ export function createDiskWriteEstimator(
       const nodes = rows.map((row) => row.nodes.plan);
       writes.push(estimateComponentDiskWrites("logs", sumValues("Nodes that send logs", "nodes", nodes), context));
     }
-    const recoveryMBps = hostsEtcd ? findNumericPerformanceTarget(targets(), "recovery-throughput") : undefined;
-    return recoveryMBps === undefined ? combineWrites(writes) : {...combineWrites(writes), recoveryMBps};
+    return combineWrites(writes);
   };
 }
 

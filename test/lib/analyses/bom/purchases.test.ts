@@ -109,11 +109,13 @@ describe("licenses", () => {
   const WORKER_CORES = 17_000;
 
   test("have quantities without a price", () => {
-    const vcpu = Number(buildPricedPlan(nkp).provisioned?.totals.vcpu.plan);
+    const vcpu = sum(buildPricedPlan(nkp).provisioned?.lines ?? [], ({role, count, vcpu}) =>
+      role === "control-plane" || role === "etcd" ? 0 : count.plan * vcpu.plan
+    );
 
     expect(listToday(nkp).slice(-2)).toMatchObject([
-      {name: "NKP Ultimate license, management plane", quantity: vcpu / 2, unit: "cores", unitPrice: undefined},
-      {name: "NKP Ultimate license, workload clusters", quantity: WORKER_CORES, unit: "cores", unitPrice: undefined}
+      {name: "NKP Ultimate license, management plane", quantity: vcpu, unit: "vCPU", unitPrice: undefined},
+      {name: "NKP Ultimate license, workload clusters", quantity: 2 * WORKER_CORES, unit: "vCPU", unitPrice: undefined}
     ]);
   });
 

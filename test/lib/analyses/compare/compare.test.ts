@@ -116,7 +116,7 @@ describe("comparison reports", () => {
     // - two Prometheus replicas that scrape 613,000 series of 10 bytes every 30 s, two thirds of them across zones:
     //   667 GiB at 0.01 in each direction = 13.3
     expect(formatPlanComparisonSummary(compared, catalog)).toMatch(
-      /^committed has the lowest amortized monthly cost\..* committed has 5 VMs and costs \$9,992 upfront plus \$189\/month\./
+      /^committed has the lowest amortized monthly cost\..* committed has 5 VMs and costs \$9,992 upfront plus \$192\/month\./
     );
     expect(formatPlanComparisonReport(compared)).toMatch(/^Upfront \(CapEx\) +\$0 +\$9,992 +\$30,784 +\+\$9,992 /m);
     expect(formatPlanDiffPullRequestComment(compared, catalog)).toContain(

@@ -69,7 +69,7 @@ describe("cloud cost", () => {
     );
     expect(lines.map(({id, quantity}) => [id, quantity.low, quantity.plan, quantity.high])).toEqual([
       ["mc1-platform/compute", 730, 730, 730],
-      ["mc1-platform/capacity", 94, 215, 839]
+      ["mc1-platform/capacity", 100, 220, 840]
     ]);
     expect(lines[0]?.unitPrice).toEqual({low: 0.192, plan: 0.192, high: 0.192});
     expect(sum(lines, "low")).toBeLessThan(sum(lines, "plan"));
@@ -89,7 +89,7 @@ describe("cloud cost", () => {
     const {lines, fits} = costOfLine(unit, withInstances(aws, "m6i.8xlarge"));
     expect(summarizeLines({lines})).toEqual([
       ["central-observability/compute", "m6i.8xlarge", 1.536, 2_190, "h", 3_363.84],
-      ["central-observability/capacity", "gp3/capacity", 0.08, 9_315, "GiB-month", 745.2]
+      ["central-observability/capacity", "gp3/capacity", 0.08, 9_330, "GiB-month", 746.4]
     ]);
     expect(fits[0]).toMatchObject({chosen: {plan: {parts: 3}}, stranded: {vcpu: 0, memoryGiB: 0}});
   });
@@ -104,10 +104,10 @@ describe("cloud cost", () => {
       {...unit, storageGB: {low: 500, plan: 700, high: 700}},
       withInstances(aws, "r6i.24xlarge", "m6a.16xlarge")
     );
-    expect(fits[0]?.chosen.low).toMatchObject({instance: "m6a.16xlarge", parts: 2, disk: {sizeGiB: 233}});
+    expect(fits[0]?.chosen.low).toMatchObject({instance: "m6a.16xlarge", parts: 2, disk: {sizeGiB: 240}});
     expect(lines.map(({month}) => [month.low, month.plan])).toEqual([
       [4_036.61, 4_036.61],
-      [37.28, 52.16]
+      [38.4, 52.8]
     ]);
   });
 

@@ -47,7 +47,7 @@ describe("price region lookup", () => {
     ).toEqual([
       "us-west-2 set",
       "eu-central-1 nearest",
-      undefined,
+      "us-east-1 default",
       "us-east-1 default",
       "us-east-1 default",
       "us-east-1 default"

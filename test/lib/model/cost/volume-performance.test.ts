@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {findRecoveryThroughputTarget, listDiskRequirements} from "../../../../src/lib/analyses/bom/disk-targets.js";
+import {listDiskRequirements} from "../../../../src/lib/analyses/bom/disk-targets.js";
 import {findCloudDiskPerformance} from "../../../../src/lib/analyses/bom/volume-limits.js";
 import {withPriceBooks} from "../../../../src/lib/inputs/catalog/catalog-prices.js";
 import {cloudProviders} from "../../../../src/lib/inputs/catalog/price-books.js";
@@ -33,7 +33,8 @@ describe.each(cloudProviders)("disks on %s", (provider) => {
       // The price books have no throughput for local NVMe.
       if (!disk?.volume) continue;
 
-      const target = Number(findRecoveryThroughputTarget(line, result)?.value ?? line.writeMBps ?? 0);
+      const target = Math.max(line.recoveryMBps ?? 0, line.writeMBps ?? 0);
+      if (line.hostsEtcd) expect(target).toBeGreaterThanOrEqual(10);
       expect(Math.min(disk.volumeMBps ?? 0, disk.instanceMBps ?? Infinity), line.id).toBeGreaterThanOrEqual(target);
 
       const billed = result.cost?.lines.find(({id}) => id === `${line.id}/capacity`)?.quantity.plan;

@@ -3,6 +3,7 @@
 import {sum} from "d3-array";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {usesBareMetalNodes} from "../../../inputs/scenario/scenario.js";
+import {findServersOfLine} from "../../../model/cost/hosts.js";
 import {getLicensedCores} from "../../../model/cost/licensed-cores.js";
 import {getHypervisorName, HYPERVISOR_LICENSE_NAME, hasHypervisorLicensePrice} from "../../../model/cost/licenses.js";
 import type {Plan} from "../../../model/plan/values.js";
@@ -19,9 +20,9 @@ export function addHypervisorLicense(item: UndatedItem, {cost, scenario}: Plan, 
   if (!servers || usesBareMetalNodes(scenario)) return [item];
 
   const usd = sum(cost?.lines ?? [], (line) =>
-    line.kind === "licence" && line.region === servers.region ? line.month.plan : 0
+    line.kind === "licence" && findServersOfLine(line, cost?.hosts ?? []) === servers ? line.month.plan : 0
   );
-  const monthly = roundToNearestCent((usd * quantity) / servers.hosts.plan);
+  const monthly = roundToNearestCent((usd * quantity) / (servers.hosts.plan || 1));
   const cores = getLicensedCores(servers.cores, region, scenario, catalog);
   const license: UndatedItem = {
     kind: "license",
