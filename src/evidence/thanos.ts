@@ -3,12 +3,15 @@
 import {readDataFile} from "../data/read-data.js";
 import {sumFormula, variadicProductFormula} from "../lib/common/engine/common-formulas.js";
 import type {LowLikelyHigh} from "../lib/common/engine/estimates.js";
+import {evaluateAsNumbers} from "../lib/common/engine/value.js";
 import {formatCount, formatNumber} from "../lib/common/text/format.js";
 import {getModelParameterRow, getRowById} from "../lib/inputs/catalog/lookup.js";
 import {costAssumptionRowSchema} from "../lib/inputs/catalog/price-schemas.js";
 import {parseDataTable} from "../lib/inputs/catalog/read-table.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
+import {createSizingContext} from "../lib/model/base/context.js";
 import {metricSeriesMemoryGBFormula} from "../lib/model/demand/demand.js";
+import {getPlatformWithEnabledComponents} from "../lib/model/demand/platform.js";
 import {
   compactorScratchDiskGBFormula,
   downsampledToRawSizeRatioFormula,
@@ -197,9 +200,14 @@ export function predictMetricsStackGiB({bill, demand}: Plan, catalog: Catalog): 
   return predict(sumFormula, prometheus, ...thanosPods);
 }
 
-/** Returns the memory that a Thanos Query instance has for its pods. */
-export function predictQuerierGiB({bill}: Plan, catalog: Catalog): LowLikelyHigh {
+/** Returns the memory that a Thanos Query node leaves for the querier and its frontend. */
+export function predictQuerierGiB({bill, scenario}: Plan, catalog: Catalog): LowLikelyHigh {
   const line = bill.find(({role}) => role === "thanos-query");
   const {low, plan: likely, high} = requireDefined(line, "Thanos Query").memoryGiB;
-  return multiply({low, likely, high}, getModelParameterRow(catalog, "thanos-pod-share").value / 100);
+  const overhead = evaluateAsNumbers(
+    () => getPlatformWithEnabledComponents(createSizingContext(scenario, catalog)).perNode.memoryGiB
+  );
+  const share = getModelParameterRow(catalog, "thanos-pod-share").value / 100;
+  const forPods = (gib: number) => Math.min(share * gib, gib - overhead);
+  return {low: forPods(low), likely: forPods(likely), high: forPods(high)};
 }

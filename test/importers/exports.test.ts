@@ -82,6 +82,10 @@ describe("flavors just under a minimum", () => {
     expect(plan({provider: "openstack", vmSizes, clusters}, catalog).evaluation.violations.pools).toEqual([]);
   });
 
+  test("meet a vendor's minimum", () => {
+    expect(plan({provider: "openstack", platform: "rancher", vmSizes}, catalog).totals.vcpu.plan).toBe(3 * 4);
+  });
+
   test("do not include one of 14 GiB", () => {
     const {bill} = plan({provider: "openstack", vmSizes: ["4x14", "8x32"]}, catalog);
     expect(bill[0]?.memoryGiB.plan).toBe(32);

@@ -36,6 +36,26 @@ describe("tasks across pages", () => {
     expect(problems).toEqual([]);
   });
 
+  test("an ambiguous quote asks for the server's four values", async () => {
+    const {page} = await visit("pages/cost?clusters=140&hosts=new&server=16x128");
+    const buffer = Buffer.from("Description,Qty,Price\nServer 32 cores,4,9000\nServer 64 cores,2,19000");
+    await page.getByLabel("Price book file").setInputFiles({name: "quote.csv", mimeType: "text/csv", buffer});
+    const dialog = page.getByRole("dialog", {name: "Import preview"});
+    await dialog.getByRole("button", {name: "Use this server"}).click();
+    expect(await dialog.textContent()).toContain("several servers");
+
+    for (const [label, value] of Object.entries({
+      "Price (USD)": "9000",
+      Cores: "32",
+      "RAM (GiB)": "256",
+      "SSD (TB)": "3.84"
+    }))
+      await dialog.getByLabel(label, {exact: true}).fill(value);
+    await dialog.getByRole("button", {name: "Use this server"}).click();
+    await inAddress(page).toHaveProperty("prices", expect.stringContaining("onprem/memory-gib:256"));
+    await inAddress(page).not.toHaveProperty("server");
+  });
+
   test("faster growth adds a management cluster to the action plan and purchase list", async () => {
     const {page, problems} = await visit("?clusters=140&provider=aws");
     await page.getByRole("button", {name: "+20%/year"}).click();

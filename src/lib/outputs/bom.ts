@@ -130,7 +130,14 @@ export function buildInstallerColumn(lines: readonly BomLine[]): ColumnDefinitio
 }
 
 /** Returns the BOM's columns for the CSV file and for the BOM sheet of the workbook. */
-export function buildBomColumns(currency: Currency): ColumnDefinitions<BomLine> {
+export function buildBomColumns(currency: Currency): ColumnDefinitions<BomCsvRow> {
+  // An item without a price has empty cells, because 0 would read as free.
+  const cost = (key: "upfront" | "monthly" | "amortized") => (row: BomCsvRow) => {
+    const {purchase, item} = row;
+    const isUnpriced = purchase ? purchase.unitPrice === undefined && !purchase.includedWith : item === "Not priced";
+    return isUnpriced && !row[key] ? undefined : row[key];
+  };
+
   return {
     Region: ({region}) => region,
     "Management cluster": ({managementCluster}) => managementCluster,
@@ -151,8 +158,8 @@ export function buildBomColumns(currency: Currency): ColumnDefinitions<BomLine> 
     "Max. p99 write latency (ms)": ({latencyMs}) => latencyMs,
     "Min. etcd sequential IOPS": ({sequentialIops}) => sequentialIops,
     "Min. etcd throughput (MB/s)": ({throughputMBps}) => throughputMBps,
-    [`Upfront (${currency.code})`]: ({upfront}) => upfront,
-    [`Monthly (${currency.code})`]: ({monthly}) => monthly,
-    [`Amortized monthly (${currency.code})`]: ({amortized}) => amortized
+    [`Upfront (${currency.code})`]: cost("upfront"),
+    [`Monthly (${currency.code})`]: cost("monthly"),
+    [`Amortized monthly (${currency.code})`]: cost("amortized")
   };
 }

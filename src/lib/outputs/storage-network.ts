@@ -71,7 +71,7 @@ export function listDatedStorageRows(
     return listVolumeRows(plan, catalog).map((row) => ({
       ...date,
       ...row,
-      minWriteMBps: row.line && row.line[selectThroughputField(row.line)],
+      minWriteMBps: row.line?.[selectThroughputField(row.line)],
       ...(row.line && getEtcdDiskTargets([row.line], plan)),
       ...(row.line?.hostsEtcd && etcd)
     }));

@@ -93,8 +93,7 @@ describe("250 pods per node", () => {
 
   test("is set on every worker pool, and keeps other kubelet settings", () => {
     const fleet = create();
-    for (const cluster of ["management", undefined])
-      fleet.setClusterState("topology", 'md-0 workerConfig\nmetrics workerConfig {"podPidsLimit":4096}\n', cluster);
+    fleet.setClusterState("topology", 'md-0 workerConfig\nmetrics workerConfig {"podPidsLimit":4096}\n');
     expect(fleet.run("./up.sh")).toMatchObject({status: 0, stderr: ""});
 
     const pools = "/spec/topology/workers/machineDeployments";

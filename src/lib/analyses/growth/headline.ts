@@ -52,7 +52,7 @@ export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadlin
   const hardware = getPlanHardwareTotals(plan);
   const params = {
     clusters: plan.scenario.clusters,
-    nodes: hardware.nodes.plan,
+    nodes: hardware.nodes.plan || plan.totals.nodes.plan,
     vcpu: hardware.vcpu.plan,
     memoryGiB: hardware.memoryGiB.plan,
     servers: hardware.hosts?.plan,

@@ -4,6 +4,7 @@ import {greatest, min, sort} from "d3-array";
 import type {Formula} from "../../common/engine/formula.js";
 import {memoize} from "../../common/engine/memoize.js";
 import {
+  branchOnModelValues,
   createValueCitingScenarioField,
   createValueCitingTableCell,
   figure,
@@ -201,13 +202,16 @@ export function relaxMemoryFloor(
   floor: ModelValue,
   {scenario}: {readonly scenario: Pick<Scenario, "vmSizes">}
 ): ModelValue {
-  const gib = toNumberFromOneSample(floor);
-  const nominal = min(listCustomVmSizes(scenario.vmSizes), ({memoryGiB}) =>
-    memoryGiB < gib && memoryGiB >= NOMINAL_SIZE_FRACTION * gib ? memoryGiB : undefined
+  if (!scenario.vmSizes.length) return floor;
+
+  const sizes = listCustomVmSizes(scenario.vmSizes).map(({memoryGiB}) => memoryGiB);
+  const nominal = branchOnModelValues(
+    (gib) => min(sizes.filter((size) => size < gib && size >= NOMINAL_SIZE_FRACTION * gib)),
+    floor
   );
   return nominal === undefined
     ? floor
-    : createValueCitingScenarioField("vmSizes", `Your VM size that counts as ${gib} GiB`, "GiB", nominal);
+    : createValueCitingScenarioField("vmSizes", "Your VM size within 5% of the minimum memory", "GiB", nominal);
 }
 
 function createIntegerRounding(largest: CpuAndMemory): NodeCatalog["roundUp"] {

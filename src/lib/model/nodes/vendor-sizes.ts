@@ -2,27 +2,41 @@
 
 import {minFormula, productFormula, sumFormula} from "../../common/engine/common-formulas.js";
 import {formula} from "../../common/engine/formula.js";
-import type {ModelValue, Operand} from "../../common/engine/value.js";
 import {
   branchOnModelValues,
   createValueCitingTableCell,
   figure,
-  holdsForAllSamples
+  holdsForAllSamples,
+  type ModelValue,
+  type Operand
 } from "../../common/engine/value.js";
 import type {VendorRecommendedNodeSizeRow} from "../../inputs/catalog/platform-schemas.js";
 import type {PlatformId} from "../../inputs/catalog/vocabulary.js";
 import type {BomComponentRole} from "../../inputs/tiers/registry.js";
 import type {BomLineHardware} from "../base/bill.js";
 import type {ClusterAndMachineCounts, ClusterContext} from "../base/context.js";
-import type {CpuAndMemory, CpuOrMemoryKey} from "../base/resources.js";
-import {applyFormulaToCpuAndMemory, cpuAndMemoryLabels, cpuAndMemoryUnits, mapCpuAndMemory} from "../base/resources.js";
+import {
+  applyFormulaToCpuAndMemory,
+  type CpuAndMemory,
+  type CpuOrMemoryKey,
+  cpuAndMemoryLabels,
+  cpuAndMemoryUnits,
+  mapCpuAndMemory
+} from "../base/resources.js";
 import type {TraceableManagementClusterDemand} from "../demand/demand.js";
 import {interpolateBenchmarkedCpuAndMemory} from "../demand/measured-platform.js";
-import type {PlatformWithEnabledComponents} from "../demand/platform.js";
-import {getPlatformWithEnabledComponents, sumPlatformRequests} from "../demand/platform.js";
-import {getMaxNodeSize} from "./node-catalog.js";
-import type {NodeCountAndSize, NodeGroupSizingInput} from "./node-sizes.js";
-import {listRequestsOnGeneralPurposeWorkers, sizeGeneralPurposeWorkerDiskGB} from "./node-sizes.js";
+import {
+  getPlatformWithEnabledComponents,
+  type PlatformWithEnabledComponents,
+  sumPlatformRequests
+} from "../demand/platform.js";
+import {getMaxNodeSize, relaxMemoryFloor} from "./node-catalog.js";
+import {
+  listRequestsOnGeneralPurposeWorkers,
+  type NodeCountAndSize,
+  type NodeGroupSizingInput,
+  sizeGeneralPurposeWorkerDiskGB
+} from "./node-sizes.js";
 
 const isAtMost = (lower: number, upper: number) => lower <= upper;
 
@@ -134,7 +148,8 @@ export function computeVendorRequirement(
     return {nodes, ...mapCpuAndMemory(sizeForUsage)};
   }
 
-  const vendor = lookUpVendorRecommendedNodeSize(row.id, demand, context);
+  const published = lookUpVendorRecommendedNodeSize(row.id, demand, context);
+  const vendor = {...published, memoryGiB: relaxMemoryFloor(published.memoryGiB, context)};
   if (!otherRequests) return vendor;
 
   // Enlarge the nodes if the other requests do not fit beside the platform, with headroom or with one node down.
