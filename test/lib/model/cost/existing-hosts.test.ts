@@ -71,7 +71,7 @@ describe("checking whether the VMs fit on existing hosts", () => {
       "The VMs fit on your 3 hosts per region (9 total), even with one host down (N+1). Disk space was not checked."
     );
     expect(describeFit({hosts: 3, cores: 16, memoryGiB: 128})).toBe(
-      "The VMs fit on your 3 hosts, even with one host down (N+1)."
+      "The VMs fit on your 3 hosts, even with one host down (N+1). Disk space was not checked."
     );
     expect(describeFit({hosts: 3, cores: 4, memoryGiB: 128})).toBe(
       "The VMs do not fit on your 3 hosts: not enough CPU."
