@@ -184,7 +184,7 @@ describe("license pricing", () => {
     expect(workloadUsd({machineSizes: {workerVcpu: 16}, licences: {fleetCore: 120}})).toBe(5_100 * 8 * 10);
     // The plan has three m6a.xlarge and six m6a.2xlarge instances, as in docs/model.md.
     const nkp = {clusters: 300, machines: 6_000, priceBook: "aws"} as const;
-    expect(priced({...nkp, licences: {managementVcpu: 12}}).usd(/^licences/)).toBe(3 * 4 + 6 * 8);
+    expect(priced({...nkp, licences: {managementVcpu: 12}}).usd(/^licences/)).toBe(6 * 8);
     expect(priced({...nkp, licences: {managementCore: 12}}).usd(/^licences/)).toBe(3 * 2 + 6 * 4);
   });
 

@@ -181,6 +181,18 @@ const KEPT_SETTINGS: Partial<Record<ShippingProvider, RegExp>> = {
 
 describe("clusters built from upstream templates", () => {
   for (const provider of shippingProviders.filter((name) => name !== "metal3"))
+    test(`the ${provider} management cluster can run 250 pods per node`, async ({skip}) => {
+      skip(!hasProviderSource(provider), CAPH_MISSING);
+      const objects = await createCluster(provider, "management-cluster", {}, {overrides: {"rule/node-pods": 250}});
+      const [controlPlane, ...workers] = readPools(objects).map(({kubeadm}) => JSON.stringify(kubeadm));
+
+      for (const kubeadm of workers.length ? workers : [controlPlane])
+        expect(kubeadm).toMatch(/"max-pods"(,"value")?:"250"/);
+      expect(controlPlane).toMatch(/"node-cidr-mask-size"(,"value")?:"23"/);
+      expect(specs(objects, "Cluster").join()).toMatch(/"pods":\{"cidrBlocks":\["[\d.]+\/16"/);
+    });
+
+  for (const provider of shippingProviders.filter((name) => name !== "metal3"))
     test(`the ${provider} management cluster has the machines on the BOM and exposes etcd metrics`, async ({skip}) => {
       skip(!hasProviderSource(provider), CAPH_MISSING);
       const objects = await createCluster(provider, `management-cluster${provider === "aws" ? "-thanos" : ""}`);

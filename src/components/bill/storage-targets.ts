@@ -1,11 +1,12 @@
 // Renders the requirements of each disk next to the guide's targets and the cloud's limits, and the etcd settings.
 
 import {
-  findRecoveryThroughputTarget,
+  describeGoverningEtcdTarget,
   findScalingGuideDiskTargets,
   isComparedWithScalingGuide,
   listDiskRequirements,
-  type ScalingGuideDiskTargets
+  type ScalingGuideDiskTargets,
+  selectThroughputField
 } from "../../lib/analyses/bom/disk-targets.js";
 import {getEtcdDiskTargetExplanationPath, getPerDiskGiBExplanationPath} from "../../lib/analyses/bom/explain.js";
 import {describeEtcdDiskTargets} from "../../lib/analyses/bom/prerequisites.js";
@@ -49,13 +50,14 @@ export function renderDiskRequirementsTable({plan, catalog}: PlanRenderContext):
   const guideTier = getScaleTierLabel(guide.scaleTier, catalog);
   const disks = listDiskRequirements(plan);
   const showsGuide = isComparedWithScalingGuide(plan);
-  const rows = disks.map(({line, name, tier, count, sizeGiB}) => ({
+  const rows = disks.map(({line, name, tier, region, count, sizeGiB}) => ({
     Tier: el("span", "", tier && el("i", `swatch tier-${tier}`), name),
+    ...(plan.scenario.regions.length > 1 && {Region: region}),
     Volumes: count,
     "Size (GiB)": renderExplainableNumber(sizeGiB, getPerDiskGiBExplanationPath(line.id)),
     Type: line.storageClass || "Any",
     "Min. write IOPS": renderExplainableNumber(line.iops, `bill.${line.id}.iops`),
-    "Min. write MB/s": renderMinimumThroughput(line, plan),
+    "Min. write MB/s": renderMinimumThroughput(line),
     "p99 write latency": renderExplainableNumber(line.latencyMs, `bill.${line.id}.latencyMs`, formatMaxLatency),
     ...buildCloudDiskCells(line.id, plan, catalog),
     ...(showsGuide && {[`NKP scaling guide (${guideTier})`]: line.hostsEtcd ? guideCell(guide) : "–"})
@@ -69,15 +71,13 @@ export function renderDiskRequirementsTable({plan, catalog}: PlanRenderContext):
     "div",
     "",
     renderTable("Requirements per volume", rows, {hideCaption: true, initialRows: rows.length}),
-    showsGuide && hasEtcd && fallback && el("p", "footnote", fallback)
+    showsGuide && hasEtcd && el("p", "footnote", `etcd: ${describeGoverningEtcdTarget(plan)}. `, fallback)
   );
 }
 
-function renderMinimumThroughput(line: PlanBomLine, plan: Plan): HTMLElement | string {
-  const recovery = findRecoveryThroughputTarget(line, plan);
-  return recovery
-    ? renderExplainableNumber(Number(recovery.value), getPlanPathOfPerformanceTarget(recovery))
-    : renderExplainableNumber(line.writeMBps, `bill.${line.id}.writeMBps`);
+function renderMinimumThroughput(line: PlanBomLine): HTMLElement | string {
+  const field = selectThroughputField(line);
+  return renderExplainableNumber(line[field], `bill.${line.id}.${field}`);
 }
 
 /** Returns the cells that name a cloud disk's volume type and limits. Its `Type` replaces the generic disk class. */

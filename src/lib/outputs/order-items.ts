@@ -243,7 +243,15 @@ function buildLicenseRow(
   const {name, specification, unit, quantity} = license;
   const priced = licenses.find((other) => other.name === name && other.unit === unit);
   const owned = licenses.find((other) => other === license)?.owned;
-  const params = {name, specification, unit, termMonths, owned, isHypervisor: priced?.kind === "hypervisor-license"};
+  const params = {
+    name,
+    specification,
+    unit,
+    termMonths,
+    owned,
+    includedWith: priced?.includedWith,
+    isHypervisor: priced?.kind === "hypervisor-license"
+  };
   const row = {
     list: "order",
     ...renderItemText(texts, owned ? "list/added-licenses" : "list/license", params),

@@ -87,3 +87,19 @@ describe("up.sh for NKP", () => {
     expect(findWarning({clusters: 15})).toBeUndefined();
   });
 });
+
+describe("250 pods per node", () => {
+  const create = () => createFleetFolder(parent, {overrides: {"rule/node-pods": 250}}, [], pricedContextFor);
+
+  test("is set on every worker pool, and keeps other kubelet settings", () => {
+    const fleet = create();
+    fleet.setClusterState("topology", 'md-0 workerConfig\nmetrics workerConfig {"podPidsLimit":4096}\n');
+    expect(fleet.run("./up.sh")).toMatchObject({status: 0, stderr: ""});
+
+    const pools = "/spec/topology/workers/machineDeployments";
+    expect(fleet.calls(/patch .*maxPods/).flatMap((call) => JSON.parse(call.slice(call.indexOf("[{"))))).toEqual([
+      {op: "add", path: `${pools}/0/variables/overrides/0/value/kubeletConfiguration`, value: {maxPods: 250}},
+      {op: "add", path: `${pools}/1/variables/overrides/0/value/kubeletConfiguration/maxPods`, value: 250}
+    ]);
+  });
+});

@@ -34,9 +34,11 @@ describe("etcd disk requirements from the NKP scaling guide", () => {
 describe("disk requirements list", () => {
   const disks = listDiskRequirements(xl);
 
-  test("merges the identical disks of all management clusters", () => {
+  test("merges the identical disks of each region", () => {
     // Three management clusters have three etcd members each. 50 GB is 46.6 GiB.
-    expect(disks.filter(({tier}) => tier === "etcd")).toMatchObject([{count: 9, sizeGiB: 50}]);
+    expect(disks.filter(({tier}) => tier === "etcd")).toMatchObject(
+      xl.scenario.regions.map(({name}) => ({region: name, count: 3, sizeGiB: 50}))
+    );
   });
 
   test("lists disk sizes that match the results of their displayed formulas", () => {

@@ -57,12 +57,12 @@ describe("cloud instance and volume selection", () => {
       instance: "m6i.4xlarge",
       parts: 1,
       disk: {volume: "none", usdPerMonth: 0},
-      system: {volume: "gp3", sizeGiB: 38}, // 40 GB
-      usdPerMonth: 560.64 + 3.04
+      system: {volume: "gp3", sizeGiB: 40}, // 40 GB
+      usdPerMonth: 560.64 + 3.2
     });
     const etcd = chosen({vcpu: 16, memoryGiB: 64, storageGB: 500, iops: 5_000, latencyMs: 5, critical: true}, virginia);
-    expect(etcd).toMatchObject({instance: "m6a.4xlarge", disk: {volume: "gp3", sizeGiB: 466, extraIops: 2_000}});
-    expect(etcd.usdPerMonth).toBeCloseTo(0.6912 * 730 + 466 * 0.08 + 10, 9);
+    expect(etcd).toMatchObject({instance: "m6a.4xlarge", disk: {volume: "gp3", sizeGiB: 470, extraIops: 2_000}});
+    expect(etcd.usdPerMonth).toBeCloseTo(0.6912 * 730 + 470 * 0.08 + 10, 9);
   });
 
   test("prices a volume by capacity plus tiered IOPS above the included amount", () => {
@@ -78,7 +78,7 @@ describe("cloud instance and volume selection", () => {
     expect(chosen({storageGB: 10, iops: 3_000}, m6i).disk).toMatchObject({volume: "gp3", sizeGiB: 10, extraIops: 0});
     const iowa = market(withInstances(gcp, "n2-standard-4"), "us-central1");
     expect(chosen({storageGB: 100, iops: 9_000}, iowa).disk).toMatchObject({volume: "pd-ssd", sizeGiB: 100});
-    expect(chosen({storageGB: 100, iops: 20_000}, iowa).disk).toMatchObject({volume: "pd-ssd", sizeGiB: 467});
+    expect(chosen({storageGB: 100, iops: 20_000}, iowa).disk).toMatchObject({volume: "pd-ssd", sizeGiB: 470});
   });
 
   test("picks the smallest fixed-size disk that meets capacity and IOPS", () => {
@@ -111,7 +111,7 @@ describe("cloud instance and volume selection", () => {
     const local = {...aws, volumes: aws.volumes.filter(({id}) => id === "aws/gp3")};
     expect(chosen({storageGB: 900, iops: 50_000}, market(local, "us-east-1")).disk.volume).toBe("local");
     expect(chosen({storageGB: 900, iops: 50_000}, market(local, "us-east-1")).instance).toBe("i4i.xlarge");
-    const within = {disk: {volume: "local"}, system: {volume: "gp3", sizeGiB: 38}};
+    const within = {disk: {volume: "local"}, system: {volume: "gp3", sizeGiB: 40}};
     expect(chosen({storageGB: 200}, market(withInstances(local, "m6id.xlarge"), "us-east-1"))).toMatchObject(within);
   });
 
@@ -166,15 +166,15 @@ describe("cloud instance and volume selection", () => {
     expect(chosen(unit, virginia)).toMatchObject({instance: "m6a.24xlarge", parts: 1});
     const frankfurt = market(withInstances(aws, "m6i.8xlarge"), "eu-central-1");
     const split = chosen(unit, frankfurt);
-    expect(split).toMatchObject({instance: "m6i.8xlarge", parts: 3, disk: {sizeGiB: 3_105}});
-    expect(split.usdPerMonth).toBeCloseTo(3 * (1.84 * 730 + 3_105 * 0.0952), 6);
+    expect(split).toMatchObject({instance: "m6i.8xlarge", parts: 3, disk: {sizeGiB: 3_110}});
+    expect(split.usdPerMonth).toBeCloseTo(3 * (1.84 * 730 + 3_110 * 0.0952), 6);
     expect(fitNeed({...unit, divisible: false}, frankfurt)).toMatchObject({chosen: null});
   });
 
   test("applies the sustained use discount only to on-demand prices", () => {
     const n2 = withInstances(gcp, "n2-standard-4");
-    expect(chosen({}, market(n2, "us-central1")).usdPerMonth).toBeCloseTo(0.194236 * (1 - 0.1998) * 730 + 3.8, 9);
-    expect(chosen({}, market(n2, "us-central1", {commitment: "1yr"})).usdPerMonth).toBeCloseTo(0.122364 * 730 + 3.8, 9);
+    expect(chosen({}, market(n2, "us-central1")).usdPerMonth).toBeCloseTo(0.194236 * (1 - 0.1998) * 730 + 4, 9);
+    expect(chosen({}, market(n2, "us-central1", {commitment: "1yr"})).usdPerMonth).toBeCloseTo(0.122364 * 730 + 4, 9);
   });
 });
 
@@ -238,6 +238,7 @@ function findLowestCost(
     if (size > volume.maxGiB || !enough()) return Number.POSITIVE_INFINITY;
     const fixed = priceOf(`${name}/disk`, null)[0];
     if (fixed) return fixed.usd;
+    while (size % 10 && !Number.isInteger(Math.log2(size))) size++;
     if (!priceOf(`${name}/capacity`, null).length) return Number.POSITIVE_INFINITY;
     if (volume.iopsBy !== "provisioned" || iops <= volume.includedIops) return tiered(`${name}/capacity`, size);
     if (!priceOf(`${name}/iops`, null).length) return Number.POSITIVE_INFINITY;

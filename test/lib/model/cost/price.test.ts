@@ -58,9 +58,9 @@ describe("price() of an edited design", () => {
     const planned = plan(onAws, aws);
     const priced = priceDesign(replaceWorkers(planned, nodes), planned);
 
-    // In us-east-1, an m6a.4xlarge costs $0.6912/hour and gp3 costs $0.08/GiB-month. 500 GB is 466 GiB.
+    // In us-east-1, an m6a.4xlarge costs $0.6912/hour and gp3 costs $0.08/GiB-month. 500 GB is ordered as 470 GiB.
     expect(findMachines(priced, "mc1-platform")).toMatchObject({item: "m6a.4xlarge", count: {plan: nodes}});
-    expect(findLineCost(priced, "mc1-platform")?.month.plan).toBeCloseTo(nodes * (730 * 0.6912 + 466 * 0.08), 2);
+    expect(findLineCost(priced, "mc1-platform")?.month.plan).toBeCloseTo(nodes * (730 * 0.6912 + 470 * 0.08), 2);
   });
 
   test("does not reuse the VMs of the pool before the edit", () => {

@@ -12,6 +12,7 @@ import type {FieldKey, ScenarioInput} from "../../../inputs/scenario/fields.js";
 import {usesNewOnPremServers} from "../../../inputs/scenario/scenario.js";
 import {commitmentTermMonths} from "../../../model/cost/cost.js";
 import type {Plan} from "../../../model/plan/plan.js";
+import {proposeHigherPodLimit} from "../../../notices/pod-limit.js";
 import {assessDesign, type DesignAssessment} from "../assessment/assess.js";
 import {formatMinutes} from "../assessment/requirements.js";
 import {applyChanges, type Fleet, hasChosenPools} from "../candidates/settings.js";
@@ -215,10 +216,12 @@ function listMetricsOptions({scenario}: Plan, {prices}: Catalog): SavingOption[]
 }
 
 /** Lists the changes to the node pools, unless the user has chosen them. */
-function listNodeOptions({scenario, bill}: Plan, catalog: Catalog): SavingOption[] {
+function listNodeOptions(plan: Plan, catalog: Catalog): SavingOption[] {
+  const {scenario, bill} = plan;
   if (hasChosenPools(scenario)) return [];
 
   const isSmall = scenario.clusters <= getModelParameterRow(catalog, "small-fleet-clusters").value;
+  const morePods = proposeHigherPodLimit(plan, catalog);
   const hasWorkers = bill.some(({role}) => role === "platform");
   // A dedicated pool can save money, because the nodes that ran its pods can then be smaller.
   const pools = (["etcdNodes", "observabilityNodes", "controllerNodes"] as const).map((key): SavingOption => {
@@ -231,6 +234,7 @@ function listNodeOptions({scenario, bill}: Plan, catalog: Catalog): SavingOption
       managementTopology: "single-node"
     }),
     ...offerIf(!hasWorkers && scenario.etcdMembers === "auto", "five-members", {etcdMembers: 5}),
+    ...(morePods ? [{id: "pod-limit", changes: morePods}] : []),
     ...pools
   ];
 }

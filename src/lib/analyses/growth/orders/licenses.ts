@@ -4,6 +4,7 @@ import {sum} from "d3-array";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {usesBareMetalNodes} from "../../../inputs/scenario/scenario.js";
 import {findServersOfLine} from "../../../model/cost/hosts.js";
+import {getLicensedCores} from "../../../model/cost/licensed-cores.js";
 import {getHypervisorName, HYPERVISOR_LICENSE_NAME, hasHypervisorLicensePrice} from "../../../model/cost/licenses.js";
 import type {Plan} from "../../../model/plan/values.js";
 import {roundToNearestCent} from "../prepayments.js";
@@ -22,6 +23,7 @@ export function addHypervisorLicense(item: UndatedItem, {cost, scenario}: Plan, 
     line.kind === "licence" && findServersOfLine(line, cost?.hosts ?? []) === servers ? line.month.plan : 0
   );
   const monthly = roundToNearestCent((usd * quantity) / (servers.hosts.plan || 1));
+  const cores = getLicensedCores(servers.cores, region, scenario, catalog);
   const license: UndatedItem = {
     kind: "license",
     name: HYPERVISOR_LICENSE_NAME,
@@ -29,8 +31,8 @@ export function addHypervisorLicense(item: UndatedItem, {cost, scenario}: Plan, 
     region,
     unit: "cores",
     ...(!hasHypervisorLicensePrice(scenario, catalog.prices) && {priceNote: "Not priced"}),
-    quantity: quantity * servers.cores,
-    total: total && total * servers.cores,
+    quantity: quantity * cores,
+    total: total && total * cores,
     upfront: 0,
     monthly
   };
