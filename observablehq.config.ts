@@ -3,8 +3,8 @@
 import {basename} from "node:path";
 import {importFromBundle} from "./scripts/page-imports.js";
 import {type RewriteStep, replaceOrThrow} from "./scripts/rewrite.js";
-import {movedPages} from "./src/components/redirects.js";
-import {findPageByUrl, type SitePage, sitePages} from "./src/components/site-pages.js";
+import {movedPages} from "./src/navigation/moved.js";
+import {findPageByUrl, type SitePage, sitePages} from "./src/navigation/pages.js";
 
 const icon =
   "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'%3E%3Cpath d='M1 15V9h4v6zM6 15V5h4v10zM11 15V1h4v14z' fill='%233b5bdb'/%3E%3C/svg%3E";

@@ -27,6 +27,10 @@ export function generateNamesModule(read: DataFileReader, folders: readonly stri
     ([, {rank}]) => rank,
     ([id]) => id
   );
+  const messageFiles = readdirSync(new URL("../data", import.meta.url), {recursive: true})
+    .map(String)
+    .filter((file) => file.endsWith(".csv") && read(file).startsWith("id,text\n"));
+  const messageIds = new Set(messageFiles.flatMap((file) => column(file, "id")));
   const lists = {
     capiVersions: column("capi/versions.csv", "version"),
     platformLabelsById: Object.fromEntries(csvParse(read("platform/platforms.csv")).map(({id, label}) => [id, label])),
@@ -40,7 +44,11 @@ export function generateNamesModule(read: DataFileReader, folders: readonly stri
     ...Object.entries(lists).map(([name, list]) => `export const ${name} = ${JSON.stringify(list)} as const;`),
     "export const generatedProviderMetadata = {",
     ...providers.map(([id, {rank: _, ...facts}]) => `  "${id}": ${JSON.stringify(facts)},`),
-    "} as const;\n"
+    "} as const;",
+    "export type MessageId =",
+    `${sort(messageIds)
+      .map((id) => `  | "${id}"`)
+      .join("\n")};\n`
   ].join("\n");
 }
 

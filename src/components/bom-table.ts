@@ -166,7 +166,8 @@ export function renderBomTable(view: CurrentAndBaselinePlans, by: BomGrouping): 
     totalBefore[key] > 0;
   // Line by line, the specification gives the size of the object storage, and the location needs the column's space.
   const hardware = hardwareColumns.filter((column) => isUsed(column) && !(by === "line" && column.key === "objectTB"));
-  const costs = costColumns.filter(isUsed);
+  const isAmortized = [total, totalBefore].some(({amortized, monthly}) => amortized !== monthly);
+  const costs = costColumns.filter((column) => isUsed(column) && (isAmortized || column.key !== "amortized"));
   const added = sumBomLines(bom.lines.filter(({id}) => isFirstOrderLineId(id)));
   const isFirstOrder = bom.lines.some(({id, upfront}) => upfront && isFirstOrderLineId(id));
   const isForecastCurrent = forecast?.input === live.input;

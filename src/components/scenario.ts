@@ -17,7 +17,7 @@ import {listenForPrinting} from "./print.js";
 import {createScenarioInputBar} from "./scenario/bar.js";
 import {createChangesFromBaselineBar} from "./scenario/baseline-strip.js";
 import {createSettingsDrawer} from "./scenario/drawer.js";
-import {createFileMenu, createShareButton} from "./scenario/file-menu.js";
+import {createFileMenu} from "./scenario/file-menu.js";
 import {readQuery} from "./state/address.js";
 import {fetchPriceBook, loadCatalogWithPrices} from "./state/prices.js";
 import {writeBrowserStorage} from "./state/storage.js";
@@ -93,7 +93,7 @@ export function createScenarioInput(
     if (problems.length) report({...opened, problems: [...opened.problems, ...problems]});
   });
 
-  document.querySelector(".site .tools")?.append(createFileMenu(store, load), createShareButton(store));
+  document.querySelector(".site .tools")?.append(createFileMenu(store, load));
   document.querySelector("main")?.classList.add("has-scenario");
   document.querySelector("main")?.prepend(listenForPrinting());
   document.querySelector("main")?.after(drawer.element);

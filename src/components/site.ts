@@ -51,7 +51,7 @@ addEventListener("keydown", (event) => {
  */
 async function goToHash(): Promise<void> {
   const [section = "", id = section] = decodeURIComponent(readAnchor().slice(1)).split(":");
-  const {findFallbackSectionForAnchor: standInFor} = await import("./redirects.js");
+  const {findFallbackSectionForAnchor: standInFor} = await import("../navigation/moved.js");
   const target = document.getElementById(id) ?? document.getElementById(standInFor(section) || section);
   if (target) target.hidden = false;
   for (let ancestor: Element | null = target; ancestor; ancestor = ancestor.parentElement)

@@ -3,13 +3,13 @@
 import {readFileSync} from "node:fs";
 import {csvParse} from "d3-dsv";
 import {parse} from "yaml";
-import {resolveMovedSection} from "../components/redirects.js";
-import {sitePages} from "../components/site-pages.js";
 import {formatQuantity, formatUpToTenDecimals} from "../lib/common/text/format.js";
 import type {SearchDocument, SearchSynonymsAndStopWords} from "../lib/common/text/search.js";
 import type {LoadedDataTables} from "../lib/inputs/catalog/load.js";
 import {predictedLoadMetricDefinitions} from "../lib/inputs/catalog/vocabulary.js";
 import {type FieldKey, fieldKeys, scenarioFields} from "../lib/inputs/scenario/fields.js";
+import {resolveMovedSection} from "../navigation/moved.js";
+import {sitePages} from "../navigation/pages.js";
 import {OPTIONAL_FILE_GROUPS} from "../operations/config/optional-files.js";
 import {readDataFile} from "./read-data.js";
 

@@ -1,6 +1,7 @@
 // Derives a fleet's regions, with their sizes and providers, from the rows of an imported cluster list.
 
 import {flatGroup} from "d3-array";
+import type {MessageKey} from "../lib/inputs/catalog/messages.js";
 import {getProviderMetadata} from "../lib/inputs/catalog/vocabulary.js";
 import type {Region} from "../lib/inputs/scenario/field-kinds.js";
 import {type ScenarioInput, scenarioFields} from "../lib/inputs/scenario/fields.js";
@@ -72,7 +73,7 @@ export function describeProviders(
   const fallback = regions ? {...scenario, regionProviders: []} : normalizeRegionProviders(scenario);
   const {provider = scenarioFields.provider.default, regionProviders = []} = fallback;
   const used = formatFleetProviders({provider, regionProviders});
-  const note = (id: string, names: readonly string[]) =>
+  const note = (id: MessageKey<"clusters">, names: readonly string[]) =>
     names.length ? [formatInventoryImportMessage(tables, `clusters/${id}`, {names, used})] : [];
 
   const values = [...new Set(clusters.map(({row}) => row.cell("provider")))].filter(Boolean);

@@ -44,11 +44,11 @@ export function parseClusterList(
   }
 
   const duplicates = groups(listed, ({name}) => name).flatMap(([, sameName]) => sameName[1] ?? []);
-  for (const [id, profiles] of Object.entries({
-    empty: allRows.filter(isEmpty),
-    even: allRows.filter(hasEvenControlPlane),
-    twice: duplicates
-  }))
+  for (const [id, profiles] of [
+    ["empty", allRows.filter(isEmpty)],
+    ["even", allRows.filter(hasEvenControlPlane)],
+    ["twice", duplicates]
+  ] as const)
     if (profiles.length)
       notes.push(formatInventoryImportMessage(tables, `clusters/${id}`, {names: listQuotedRowNames(profiles)}));
 

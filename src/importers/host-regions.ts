@@ -1,6 +1,7 @@
 // Assigns the rows of an imported host list to the plan's regions, by data center or by host cluster.
 
 import {group} from "d3-array";
+import type {MessageId} from "../lib/inputs/catalog/names.js";
 import {type ScenarioInput, scenarioFields} from "../lib/inputs/scenario/fields.js";
 import {expandRegionShorthands} from "../lib/inputs/scenario/region-counts.js";
 import {
@@ -36,7 +37,7 @@ export function assignHostsToRegions(
   const findRegion = ({cell}: ParsedInventoryRow) => findNamed(cell("region")) ?? findNamed(cell("pool"));
   const listDataCenters = (hosts: readonly ParsedInventoryRow[]) =>
     listQuotedRowNames([...new Set(hosts.map(({cell}) => cell("region")))].map((name) => ({name})));
-  const describe = (id: string, hosts: readonly ParsedInventoryRow[], shown = names) =>
+  const describe = (id: MessageId, hosts: readonly ParsedInventoryRow[], shown = names) =>
     formatInventoryImportMessage(tables, id, {
       names: listQuotedRowNames(hosts),
       dataCenters: listDataCenters(hosts),

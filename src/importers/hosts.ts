@@ -2,6 +2,7 @@
 
 import {groups, sum} from "d3-array";
 import type {MessageParams} from "../lib/common/text/message-template.js";
+import type {MessageId} from "../lib/inputs/catalog/names.js";
 import {joinHostTypes, type NameToNumberMap} from "../lib/inputs/scenario/field-kinds.js";
 import {scenarioFields} from "../lib/inputs/scenario/fields.js";
 import {formatFieldAsEditableText} from "../lib/inputs/scenario/link.js";
@@ -34,7 +35,7 @@ export function parseHostList(
 ): InventoryImportResult<NameToNumberMap> {
   const table = parseInventoryTable(text, "ownHosts", tables, options);
   const {notes, has, layout} = table;
-  const note = (id: string, params?: MessageParams) => notes.push(formatInventoryImportMessage(tables, id, params));
+  const note = (id: MessageId, params?: MessageParams) => notes.push(formatInventoryImportMessage(tables, id, params));
 
   const nonHosts = table.tool?.listsNonHosts ? table.rows.filter(({cell}) => !cell("cores")) : [];
   if (nonHosts.length) note("hosts/non-hosts", {names: listQuotedRowNames(nonHosts)});

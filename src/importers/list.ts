@@ -8,6 +8,7 @@ import {type NumberParseOptions, parseLocalizedNumber} from "../lib/common/text/
 import {quoteForMessage} from "../lib/common/text/parse.js";
 import {detectNumberFormat, removeTotalRows, type TableParseOptions} from "../lib/common/text/tables.js";
 import {formatMessage} from "../lib/inputs/catalog/messages.js";
+import type {MessageId} from "../lib/inputs/catalog/names.js";
 import type {OperationsTables} from "../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {
@@ -92,7 +93,7 @@ export interface ParsedInventoryTable {
 /** Formats a note or error about an imported cluster list, host list or vendor quote, given its message ID. */
 export const formatInventoryImportMessage = (
   {listSentences}: InventoryImportLookupTables,
-  id: string,
+  id: MessageId,
   params?: MessageParams
 ): string => formatMessage({sentences: listSentences}, id, params);
 

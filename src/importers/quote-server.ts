@@ -2,6 +2,7 @@
 
 import {cumsum, greatest, max, sum} from "d3-array";
 import type {MessageParams} from "../lib/common/text/message-template.js";
+import type {MessageKey} from "../lib/inputs/catalog/messages.js";
 import {type ServerSize, serverParts} from "../lib/inputs/scenario/server-spec.js";
 import type {ItemDescription, TermTest} from "./quote-items.js";
 
@@ -24,7 +25,7 @@ export class AmbiguousQuoteError extends Error {}
 export interface QuoteReader {
   readonly mentions: TermTest;
   /** Formats a message about some of the items. */
-  readonly describe: (id: string, items: readonly QuoteItem[], params?: MessageParams) => string;
+  readonly describe: (id: MessageKey<"quote">, items: readonly QuoteItem[], params?: MessageParams) => string;
   readonly notes: string[];
 }
 
@@ -148,7 +149,7 @@ function readOffer(items: readonly QuoteItem[], servers: readonly QuoteItem[], r
   const usd = round((hardwareUsd * (1 + sumUsd(discounts) / totalUsd(paid))) / count);
   if (!(usd > 0)) throw new AmbiguousQuoteError(describe("no-server", []));
 
-  const note = (id: string, rows: readonly QuoteItem[]) =>
+  const note = (id: MessageKey<"quote">, rows: readonly QuoteItem[]) =>
     rows.length && notes.push(describe(id, rows, {servers: count}));
   note(bundle ? "bundle" : "server", [main]);
   note(

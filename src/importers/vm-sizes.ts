@@ -2,6 +2,7 @@
 
 import {groups, sort} from "d3-array";
 import {formatCount} from "../lib/common/text/format.js";
+import type {MessageId} from "../lib/inputs/catalog/names.js";
 import {formatNodeShape, isValidVmSizeName, parseNodeShape} from "../lib/inputs/scenario/vm-sizes.js";
 import {
   formatInventoryImportMessage,
@@ -35,7 +36,7 @@ export function parseVmSizeList(
 ): InventoryImportResult<string[]> {
   const table = parseInventoryTable(text, "vmSizes", tables, options);
   const {rows, notes, layout} = table;
-  const note = (id: string, skipped: readonly ListedVmSize[]) => {
+  const note = (id: MessageId, skipped: readonly ListedVmSize[]) => {
     if (skipped.length) notes.push(formatInventoryImportMessage(tables, id, {names: listQuotedRowNames(skipped)}));
   };
 

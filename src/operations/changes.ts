@@ -4,7 +4,7 @@ import {greatest, sum} from "d3-array";
 import {checkExistingNodeCapacity, describeDifferingNodePools} from "../lib/analyses/growth/existing-node-check.js";
 import {formatPercent, roundToThreeDigits} from "../lib/common/text/format.js";
 import type {MessageParams} from "../lib/common/text/message-template.js";
-import {formatMessage} from "../lib/inputs/catalog/messages.js";
+import {formatMessage, type MessageKey} from "../lib/inputs/catalog/messages.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {plan} from "../lib/model/plan/plan.js";
 import {
@@ -30,7 +30,7 @@ export function describeChangesBetweenSnapshots(
   const compare = <T>(read: (snapshot: ManagementClusterSnapshot) => T) => ({from: read(before), to: read(now)});
   const compareMetric = (id: string) =>
     compare((snapshot) => roundToThreeDigits(getMetricValueFromSnapshot(snapshot, id, tables)));
-  const describeIf = (condition: unknown, id: string, params: MessageParams) =>
+  const describeIf = (condition: unknown, id: MessageKey<"change">, params: MessageParams) =>
     condition ? formatMessage(tables, `change/${id}`, params) : [];
 
   const counts = (["clusters", "machines"] as const).map((noun) => {

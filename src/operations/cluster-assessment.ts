@@ -152,7 +152,7 @@ function remediateLimits(
 
   const getRemedy = (id: string) =>
     id === "series" ? id : (catalog.limits.find((row) => row.id === id)?.remedy ?? "clusters");
-  return ["clusters", "series"].flatMap((remedy) => {
+  return (["clusters", "series"] as const).flatMap((remedy) => {
     const {id, use} = uses.find((candidate) => getRemedy(candidate.id) === remedy) ?? {};
     return id
       ? {problem: formatMessage(texts, `mend-limit/${remedy}`, {use}), setting: id, value: "lower", command: ""}

@@ -4,7 +4,7 @@ import {describeDifferingNodePools} from "../lib/analyses/growth/existing-node-c
 import {toNumberBranchingOnSamples} from "../lib/common/engine/value.js";
 import {roundToThreeDigits} from "../lib/common/text/format.js";
 import type {MessageParams} from "../lib/common/text/message-template.js";
-import {formatMessage} from "../lib/inputs/catalog/messages.js";
+import {formatMessage, type MessageKey} from "../lib/inputs/catalog/messages.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {metricKeysMeasurableWithoutPrometheus} from "../lib/inputs/catalog/vocabulary.js";
 import {formatFieldForDisplay} from "../lib/inputs/scenario/link.js";
@@ -37,12 +37,12 @@ export function describeDriftFromDeployedPlan(
     ownNodes = {},
     ...detected
   } = inferScenarioFromSnapshot(snapshot, tables.queries, catalog);
-  const describeIf = (condition: unknown, id: string, params: MessageParams) =>
+  const describeIf = (condition: unknown, id: MessageKey<"differs">, params: MessageParams) =>
     condition ? formatMessage(tables, `differs/${id}`, params) : [];
 
   const {id = "", clusters = 0, machines = 0} = findLargestManagementClusterDemand(baseline) ?? {};
   const {clusters: actualClusters = 0, machines: actualMachines = Number.NaN} = detected;
-  const describeDeviation = (name: string, actual: number, planned: number) => {
+  const describeDeviation = (name: MessageKey<"differs">, actual: number, planned: number) => {
     const params = {is: roundToThreeDigits(actual), planned: roundToThreeDigits(planned), isMore: actual > planned};
     return describeIf(
       Math.abs(actual / planned - 1) > getClusterReviewParameter(tables, "off-plan") / 100,

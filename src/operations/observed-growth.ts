@@ -5,7 +5,7 @@ import type {LowLikelyHigh} from "../lib/common/engine/estimates.js";
 import {formatLongDate} from "../lib/common/text/dates.js";
 import {roundToThreeDigits} from "../lib/common/text/format.js";
 import {getRowById} from "../lib/inputs/catalog/lookup.js";
-import {formatMessage} from "../lib/inputs/catalog/messages.js";
+import {formatMessage, formatVariant} from "../lib/inputs/catalog/messages.js";
 import {addMonths} from "../lib/model/base/forecast-dates.js";
 import {computeHealthCheckQueryReadings, findReadingValueByQueryId} from "./health-check/limits.js";
 import type {ManagementClusterSnapshot} from "./health-check/snapshot.js";
@@ -244,7 +244,7 @@ export function findTrendsOutgrowingFleet(growth: MetricTrendsAcrossSnapshots): 
 export const describeGrowthOutpacingFleet = (
   {id, unit, perMonth}: MetricTrend,
   tables: HealthCheckDefinitions
-): string => formatMessage(tables, `faster-what/${id}`, {unit, more: roundToThreeDigits(perMonth.likely)});
+): string => formatVariant(tables, "faster-what", id, {unit, more: roundToThreeDigits(perMonth.likely)});
 
 /** The scenario's growth settings for a fixed number of new clusters and machines per month. */
 interface LinearGrowthSettings {

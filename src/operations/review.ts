@@ -13,7 +13,7 @@ import {forecastGrowth, type GrowthForecast} from "../lib/analyses/growth/foreca
 import {getRunway} from "../lib/analyses/growth/runway.js";
 import type {LowLikelyHigh} from "../lib/common/engine/estimates.js";
 import {formatToAboutThreeDigits, upperFirst} from "../lib/common/text/format.js";
-import {formatMessage} from "../lib/inputs/catalog/messages.js";
+import {formatMessage, formatVariant} from "../lib/inputs/catalog/messages.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {
   addMonths,
@@ -251,7 +251,7 @@ function findGrowthOutliers(
       id,
       date: addMonths(first, monthsUntilFull("likely") - 1),
       description: describeGrowthOutpacingFleet(trend, tables),
-      shortage: formatMessage(tables, `faster-lack/${id}`),
+      shortage: formatVariant(tables, "faster-lack", id),
       range: formatMessage(tables, "outlook-range", early === late ? {} : {early, late}),
       note: formatMessage(tables, "faster/note"),
       times: 1 + share * months,
@@ -368,7 +368,7 @@ function scheduleSteps(
   const covered = [...remediations.map(findAction), areFlagsDue && flags];
   const others = actions.filter((action) => !covered.includes(action)).map(actionToStep);
   const investigations = outliers.map(({id, shortage, date}) =>
-    step(start, formatMessage(tables, `faster-step/${id}`), `${shortage} in ${formatForecastDate(date)}`)
+    step(start, formatVariant(tables, "faster-step", id), `${shortage} in ${formatForecastDate(date)}`)
   );
   return sort([...remediationSteps, ...investigations, ...others, ...upgradeSteps], ({date}) =>
     date && date < start ? start : date

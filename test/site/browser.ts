@@ -4,10 +4,10 @@ import {readFileSync} from "node:fs";
 import type {Browser, BrowserContextOptions, Locator, Page, Request} from "playwright-core";
 import {inject, onTestFinished, TestRunner} from "vitest";
 import {launchBrowser} from "../../scripts/browser.js";
-import {sitePages} from "../../src/components/site-pages.js";
 import {formatNumber, formatToAboutThreeDigits} from "../../src/lib/common/text/format.js";
 import {parseAddress} from "../../src/lib/inputs/scenario/address.js";
 import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-defaults.js";
+import {sitePages} from "../../src/navigation/pages.js";
 import {open, waitForPageLoad} from "./page-load.js";
 import {waitForPaint} from "./rendering.js";
 

@@ -1,7 +1,7 @@
 import {existsSync, readdirSync, readFileSync, statSync} from "node:fs";
 import {dirname, join} from "node:path";
 import {describe, expect, inject, test} from "vitest";
-import {movedPages, resolveMovedPage, resolveMovedSection} from "../../src/components/redirects.js";
+import {movedPages, resolveMovedPage, resolveMovedSection} from "../../src/navigation/moved.js";
 import {paths} from "./browser.js";
 
 const distFolder = inject("dist");

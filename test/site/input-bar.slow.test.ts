@@ -1,4 +1,4 @@
-/** Tests the input bar, the baseline strip, the File menu and the Share button. */
+/** Tests the input bar, the baseline strip and the File menu. */
 
 import {readFileSync} from "node:fs";
 import type {Locator, Page} from "playwright-core";
@@ -135,7 +135,7 @@ describe("the input bar", () => {
   test("shares a plan, saves it to a file, reopens it and resets it", async () => {
     const {page, problems} = await visit("?clusters=100", {permissions: ["clipboard-read", "clipboard-write"]});
     await enter(page, "Workload clusters", "1.200");
-    await page.getByText("Share", {exact: true}).click();
+    await page.getByText("File", {exact: true}).click();
     expect(await page.locator(".downloads[open] button").allTextContents()).toEqual([
       "Print or save as PDF",
       "Save to file",

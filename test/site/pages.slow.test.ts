@@ -3,9 +3,9 @@ import {join} from "node:path";
 import {gzipSync} from "node:zlib";
 import {sum} from "d3";
 import {describe, expect, inject, test} from "vitest";
-import {movedPages} from "../../src/components/redirects.js";
-import {sitePages} from "../../src/components/site-pages.js";
 import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-defaults.js";
+import {movedPages} from "../../src/navigation/moved.js";
+import {sitePages} from "../../src/navigation/pages.js";
 import {
   desktopViewport,
   expandSections,

@@ -63,7 +63,7 @@ export function renderBomLeadParagraph(shown: DisplayedBom): HTMLElement {
     Boolean(plan.cost?.hosts.length) && `${describeTotals(shown)}. `,
     ["Upfront (CapEx): ", upfrontValue, ". "],
     ["Monthly (OpEx): ", boldAmount(monthly), ". "],
-    ["Amortized monthly: ", boldAmount(amortized), ". "],
+    amortized !== monthly && ["Amortized monthly: ", boldAmount(amortized), ". "],
     licenses && `${licenses}. `,
     renderLicenseNote(plan)
   );

@@ -2,8 +2,6 @@
 
 import {explainPlanOrBomNumberAtPath} from "../../lib/analyses/bom/explain.js";
 import {type BomGrouping, groupBom} from "../../lib/analyses/bom/groups.js";
-import {listPrerequisites} from "../../lib/analyses/bom/prerequisites.js";
-import {describeVmManagers} from "../../lib/analyses/bom/vm-managers.js";
 import {listPoolRows} from "../../lib/analyses/hardware/pool-rows.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {describeRegionsUsingDefaultPrices} from "../../lib/notices/cost-notices.js";
@@ -13,8 +11,8 @@ import {type CurrentAndBaselinePlans, renderBomFootnote, renderBomTable} from ".
 import {createSegmentedControl, dimElementWhenStale, el} from "../dom.js";
 import {registerDisplayedPlan} from "../explain.js";
 import {buildBomInCurrency} from "../state/live-plan.js";
-import {renderVmManagerControls} from "../vm-managers.js";
 import {dimIfGrowthBomIsStale} from "./headline.js";
+import {renderPrerequisites} from "./prerequisites.js";
 import {type DisplayedBom, updateBomDisplayOptions} from "./selection.js";
 
 const PLAN_NAME = "bom";
@@ -60,15 +58,12 @@ export function renderRestOfBom(view: CurrentAndBaselinePlans): HTMLElement {
     reserve && el("p", "", el("b", "", `First order (covers growth to ${reserve.until}): `), `${reserve.hardware}.`);
 
   const existingHosts = checkExistingHostCapacity(plan, catalog);
-  const prerequisites = listPrerequisites(plan).map(({name}) => name);
   const notes = [
-    `Not priced, per management cluster: ${prerequisites.join("; ")}.`,
     existingHosts &&
       convertDollarAmountsInText(describeExistingHostCapacityCheck(existingHosts, plan.scenario, catalog), currency),
     plan.cost && describeRegionsUsingDefaultPrices(plan.cost, catalog),
     estimatesSeriesCount(plan.scenario) &&
-      "Thanos sizing uses an estimated series count; measure yours before you order.",
-    describeVmManagers(plan)
+      "Thanos sizing uses an estimated series count; measure yours before you order."
   ].flatMap((note) => note || []);
 
   return el(
@@ -77,6 +72,6 @@ export function renderRestOfBom(view: CurrentAndBaselinePlans): HTMLElement {
     others.length > 0 && el("p", "", el("b", "", "Other items (amortized monthly): "), `${others.join("; ")}.`),
     reserveText && dimElementWhenStale(reserveText, forecast.input === live.input),
     renderBomFootnote(live, notes.join(" ")),
-    renderVmManagerControls(plan)
+    renderPrerequisites(plan)
   );
 }

@@ -138,7 +138,7 @@ function createLicensePriceInput(
 }
 
 function describeDeadline({forecast}: PurchaseTableState): string {
-  const order = forecast?.value.firstOrder.find(({kind}) => kind === "server");
+  const order = forecast?.value.firstOrder.items.find(({kind}) => kind === "server");
   return order ? `Order by ${formatLongDate(order.orderBy)} for delivery by ${formatLongDate(order.neededBy)}. ` : "";
 }
 

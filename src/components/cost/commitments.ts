@@ -3,7 +3,7 @@
 import {roundAnnualCosts} from "../../lib/analyses/growth/annual-cost.js";
 import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatList, formatPercent, upperFirst} from "../../lib/common/text/format.js";
-import {formatMessage} from "../../lib/inputs/catalog/messages.js";
+import {formatVariant} from "../../lib/inputs/catalog/messages.js";
 import {cloudCommitmentTermLabels, priceBookLabels} from "../../lib/inputs/catalog/price-books.js";
 import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
@@ -91,7 +91,7 @@ export function renderCommitmentComparisonSection(
 
 function describeCommitmentKind({plan: {cost, scenario}, catalog}: PlanRenderContext): string {
   if (cost?.ownBook) return `${priceBookLabels[scenario.priceBook]} commitments, with prices from "${cost.ownBook}"`;
-  return formatMessage(catalog, `commitment-kind/${scenario.priceBook}`);
+  return formatVariant(catalog, "commitment-kind", scenario.priceBook);
 }
 
 function describePrepayments({

@@ -1,4 +1,4 @@
-// Renders the five key cost figures. Upfront, monthly and amortized cost update immediately, while the TCO and the P90
+// Renders the key cost figures. Upfront, monthly and amortized cost update immediately, while the TCO and the P90
 // budget come from workers.
 
 import type {BomCostColumnKey} from "../../lib/analyses/bom/bom.js";
@@ -49,11 +49,12 @@ export function renderCostKeyFigures(
     "key-figures",
     mayPrepurchaseHardwareForGrowth(live) ? dimElementWhenStale(upfront, isCurrent) : upfront,
     keyFigure("Monthly (OpEx)", amount("monthly", "cost.eachMonth.plan"), describeMonthly(live)),
-    keyFigure(
-      "Amortized monthly",
-      amount("amortized", "cost.month.plan"),
-      describeAmortized(live, total.amortized - total.monthly)
-    ),
+    total.amortized !== total.monthly &&
+      keyFigure(
+        "Amortized monthly",
+        amount("amortized", "cost.month.plan"),
+        describeAmortized(live, total.amortized - total.monthly)
+      ),
     dimElementWhenStale(tcoFigure(view), isCurrent),
     dimElementWhenStale(budgetFigure(live, budget), budget?.input === live.input)
   );
@@ -93,7 +94,7 @@ function describeAmortized(
   {plan: {scenario}, catalog: {prices}, currency}: PlanRenderContext,
   amortizedExtra: number
 ): string {
-  if (!amortizedExtra || !prices) return "Same as OpEx, because nothing is prepaid";
+  if (!prices) return "";
   const costName = getHostingPriceBookId(scenario) === "onprem" ? "hardware depreciation" : "prepayments";
   const term = formatCount(getHostingTermMonths(scenario, prices), "months");
   return `OpEx plus ${formatCurrencyAmount(amortizedExtra, currency)}/month in ${costName} (over ${term})`;

@@ -1,5 +1,6 @@
 // Renders the architecture diagram, which also holds the controls for the optional tiers and the sizing method.
 
+import {extent, groups} from "d3-array";
 import {
   type ArchitectureDiagram,
   type ArchitectureDiagramRegion,
@@ -321,9 +322,23 @@ function renderPoolLegend(tier: BomTierId, diagram: Diagram): HTMLElement | unde
     renderTierName(tier, lines),
     isOptional(tier) && createTierSwitch(tier, diagram)
   );
-  const sizes = [...new Set(lines.flatMap((line) => describeBomLineSizes([line])))];
-  const size = sizes.length > 1 ? `${sizes[0]} and others` : sizes[0];
-  return el("div", first ? "" : "off", title, size && el("small", "", size), renderPriceNote(tier, diagram));
+  const sizes = describePoolSizes(lines);
+  return el(
+    "div",
+    first ? "" : "off",
+    title,
+    sizes.map((size) => el("small", "", size)),
+    renderPriceNote(tier, diagram)
+  );
+}
+
+/** Describes one pool per node size, with a range if the management clusters differ, such as "8–10 × 8 vCPU, 32 GiB". */
+function describePoolSizes(lines: readonly BomLine[]): string[] {
+  const pools = lines.flatMap((line) => describeBomLineSizes([line]).map((text) => ({text, count: line.quantity})));
+  return groups(pools, ({text}) => text.replace(/^[\d,]+ × /, "")).flatMap(([size, same]) => {
+    const [fewest, most] = extent(same, ({count}) => count);
+    return fewest === most ? (same[0]?.text ?? []) : `${fewest}–${most} × ${size}`;
+  });
 }
 
 const isOptional = (tier: BomTierId) => switchableBomTierIds.includes(tier);

@@ -63,7 +63,14 @@ export function createPoolControls(): UpdatablePageSection<PoolControlsState> {
         : `${label}: ${formatCurrencyAmount(usdPerMonth * currency.rate, currency)}/month`
     );
     if (shownOptions !== labels.join())
-      size.replaceChildren(automaticSize, ...listed.map(({value}, index) => el("option", {value}, labels[index])));
+      size.replaceChildren(
+        automaticSize,
+        el(
+          "optgroup",
+          {label: "Size and amortized cost"},
+          listed.map(({value}, index) => el("option", {value}, labels[index]))
+        )
+      );
     shownOptions = labels.join();
     setText(automaticSize, row.chosen.size ? "Automatic" : name);
     size.value = row.chosen.size ? row.hardware.size : "";

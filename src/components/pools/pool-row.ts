@@ -1,27 +1,23 @@
 // Renders one row of the node pool table: its inputs, utilization bars, capacity, cost and pods.
 
 import {greatest, least, max, sort, sum} from "d3-array";
-import type {PoolRow} from "../../lib/analyses/hardware/pool-rows.js";
-import {formatPoolCapacity, getPoolKey} from "../../lib/analyses/hardware/pool-rows.js";
-import type {NodeSizeOption} from "../../lib/analyses/hardware/size-options.js";
-import {describeNodeShape} from "../../lib/analyses/hardware/size-options.js";
+import {formatPoolCapacity, getPoolKey, type PoolRow} from "../../lib/analyses/hardware/pool-rows.js";
+import {describeNodeShape, type NodeSizeOption} from "../../lib/analyses/hardware/size-options.js";
 import type {PoolOutlook} from "../../lib/analyses/queries/pool-outlook.js";
 import type {PoolP90} from "../../lib/analyses/queries/ranges.js";
 import {formatCurrencyAmount} from "../../lib/common/text/currency.js";
-import {formatNumber, formatPercent, formatToAboutThreeDigits} from "../../lib/common/text/format.js";
+import {formatCount, formatNumber, formatPercent, formatToAboutThreeDigits} from "../../lib/common/text/format.js";
 import type {PoolSettings} from "../../lib/inputs/scenario/pool-choices.js";
 import {parseNodeShape} from "../../lib/inputs/scenario/vm-sizes.js";
 import {formatBomLineFilterQuery} from "../../lib/model/base/bill.js";
 import type {CpuOrMemoryKey} from "../../lib/model/base/resources.js";
-import type {UpdatablePageSection} from "../dom.js";
-import {createButton, dimElementWhenStale, el} from "../dom.js";
+import {createButton, dimElementWhenStale, el, type UpdatablePageSection} from "../dom.js";
 import {createWhatYouHaveLink} from "../orders/link.js";
 import {patchChildren} from "../patch.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
 import {renderExplainableNumber} from "../table.js";
 import {createPoolControls} from "./pool-controls.js";
-import type {PoolView} from "./pool-view.js";
-import {applyPoolSettings, createFixButton} from "./pool-view.js";
+import {applyPoolSettings, createFixButton, type PoolView} from "./pool-view.js";
 
 export interface PoolRowState {
   readonly view: PoolView;
@@ -122,9 +118,20 @@ function renderUtilization(row: PoolRow, key: CpuOrMemoryKey, {view, simulation}
     "soft",
     renderExplainableNumber(used, `poolLoads.${row.id}.${key}.plan`, formatToAboutThreeDigits),
     key === "vcpu" ? " vCPU" : " GiB",
-    isUncertain && dimWhenStale(el("span", "", `, P90 ${formatToAboutThreeDigits(p90)}`))
+    isUncertain &&
+      dimWhenStale(
+        el("span", "", `, P90 ${p90 > nodeSize ? describeNeed(row, simulation?.value) : formatToAboutThreeDigits(p90)}`)
+      )
   );
   return [bar, el("span", "pool-usage", `${formatPercent(used / nodeSize)}: `, amounts)];
+}
+
+function describeNeed(row: PoolRow, simulation: PoolP90 | undefined): string {
+  const {count, size} = simulation?.needs[getPoolKey(row)] ?? {};
+  if (!count || !size) return "needs more capacity";
+  return size === row.hardware.size
+    ? `needs ${formatCount(count, "nodes")}`
+    : `needs ${count} × ${size.replace(/^(\d+)x([\d.]+)$/, "$1 vCPU, $2 GiB")}`;
 }
 
 function describeCapacity(rows: readonly PoolRow[], outlook: PoolOutlook | undefined): string {

@@ -75,7 +75,8 @@ export function renderFleetSummaryPanel(
       ),
       figure("vCPU", count(displayed.bom?.vcpu ?? 0, current.bom?.vcpu ?? 0, "bought.totals.vcpu.plan")),
       figure("Monthly", money("monthly", "cost.eachMonth.plan")),
-      figure("Amortized monthly", money("amortized", "cost.month.plan"))
+      displayed.bom?.amortized !== displayed.bom?.monthly &&
+        figure("Amortized monthly", money("amortized", "cost.month.plan"))
     ),
     displayed.problem
       ? el("p", "warning", convertDollarAmountsInText(displayed.problem, currency))

@@ -1,4 +1,4 @@
-// Builds the File menu and the Share button in the site header.
+// Builds the File menu in the site header.
 
 import {getDisplayCurrency} from "../../lib/common/text/currency.js";
 import {getErrorMessage} from "../../lib/common/text/parse.js";
@@ -48,6 +48,7 @@ export function createFileMenu(
   const restoreLast = () => open(parseSavedScenarioQuery(lastLink, catalog), "Restored your last plan.");
   return createCommandMenu(
     "File",
+    createButton(isServedLocally() ? "Copy link (this computer only)" : "Copy link", () => copyLink(store)),
     createButton("Save to file", () => saveFile(store)),
     createFilePickerButton("Open file", "Scenario file", openFile),
     ...(lastLink ? [createButton("Restore last plan", restoreLast)] : []),
@@ -69,21 +70,6 @@ async function appendEarlierReleaseNotice(
     earlierRelease.monthlyUsd !== undefined && (await loadCatalogWithPrices(catalog, input).catch(() => {}));
   const currentUsd = priced ? plan(input, priced).cost?.month.plan : undefined;
   return `${message} ${describeEarlierRelease(earlierRelease, currentUsd, getDisplayCurrency(input))}`;
-}
-
-/**
- * Creates a button that copies a link to the current scenario and its baseline. Other people cannot open a link to
- * localhost, so there the button is a menu that offers files first.
- */
-export function createShareButton(store: ScenarioStore): HTMLElement {
-  if (!isServedLocally()) return createButton("Share", () => copyLink(store));
-
-  return createCommandMenu(
-    "Share",
-    createButton("Print or save as PDF", printCompletePage),
-    createButton("Save to file", () => saveFile(store)),
-    createButton("Copy link (this computer only)", () => copyLink(store))
-  );
 }
 
 /** Creates a menu that closes when one of its commands is chosen. */

@@ -10,6 +10,7 @@ import {findOverrideProblem} from "../../lib/inputs/scenario/overrides/validate.
 import {validateFieldValue} from "../../lib/inputs/scenario/parse.js";
 import {type ScaleTierPreset, scaleTierPresets} from "../../lib/inputs/scenario/scale-tiers.js";
 import {findConflictBetweenScenarioFields, omitFieldsWithNoEffect} from "../../lib/inputs/scenario/scenario.js";
+import {findSetupChanges} from "./setup.js";
 
 export type {ScenarioChanges};
 
@@ -81,9 +82,20 @@ export class ScenarioStore {
     return () => listeners.delete(listener);
   }
 
-  /** Changes some settings and keeps the rest. */
+  /** Changes some settings and keeps the rest. Setup, such as naming a region, also changes the baseline. */
   set(changes: ScenarioChanges, message = ""): void {
-    this.replace({...this.#value, ...changes}, message);
+    const before = this.#value;
+    const undoTarget = message ? before : this.#settledValue;
+    this.replace({...before, ...changes}, message);
+
+    const setup = findSetupChanges(before, this.#value, this.#baseline);
+    const checked = setup && this.#check({...this.#baseline, ...setup});
+    if (!checked || checked.problem) return;
+
+    if (!this.#pairedBaselines.has(undoTarget)) this.#pairedBaselines.set(undoTarget, this.#baseline);
+    const baseline = this.#differ(checked.input, this.#value) ? checked.input : this.#value;
+    this.#pairedBaselines.set(this.#value, baseline);
+    this.#showBaseline(baseline);
   }
 
   /** Applies changes to the scenario. Returns an error message for the caller to display, or "" on success. */

@@ -1,13 +1,17 @@
 // Reports whether a plan's VMs fit on the hosts that the user listed, and how many more they need.
 
 import {greatest, sum} from "d3-array";
-import {formatMessage} from "../inputs/catalog/messages.js";
+import {formatMessage, formatVariant} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {listHostTypes} from "../inputs/scenario/field-kinds.js";
 import type {Design} from "../model/design/design.js";
 import type {HostedLoad, ListedHosts} from "../model/design/hosts.js";
-import type {HostUtilization} from "../model/evaluation/host-usage.js";
-import {canPlaceVms, computeHostUtilization, measureHosts} from "../model/evaluation/host-usage.js";
+import {
+  canPlaceVms,
+  computeHostUtilization,
+  type HostUtilization,
+  measureHosts
+} from "../model/evaluation/host-usage.js";
 import {listInstalledHosts} from "../model/plan/existing-design.js";
 import type {Plan} from "../model/plan/values.js";
 
@@ -97,7 +101,7 @@ function summarizeRegion(listed: ListedHosts, design: Design, catalog: Catalog):
       storageGB: find("storageGB")?.capacity ?? null
     },
     more,
-    lack: shortage ? formatMessage(catalog, `own-hosts/${shortage.resource}`, {members: shortage.used}) : "",
+    lack: shortage ? formatVariant(catalog, "own-hosts", shortage.resource, {members: shortage.used}) : "",
     objectsFit: !load.objectTB || load.isObjectStorageExternal || objects?.isExceeded === false,
     usd: sizes[0].usd
   };
@@ -114,7 +118,7 @@ export function describeExistingHostCapacityCheck(
   const inAll = hostsInAll > hosts && hostsInAll;
   const region = listHostTypes(ownHosts).some((type) => type.region) && fit.region;
   const isUniform = Boolean(inAll) && !region;
-  const sentence = formatMessage(catalog, `own-hosts/${verdict}`, {
+  const sentence = formatVariant(catalog, "own-hosts", verdict, {
     hosts,
     inAll,
     region,

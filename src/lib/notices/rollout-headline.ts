@@ -2,7 +2,7 @@
 
 import {formatDuration} from "../common/text/format.js";
 import {formatTruncatedList} from "../common/text/message-template.js";
-import {formatMessage} from "../inputs/catalog/messages.js";
+import {formatMessage, type MessageKey} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import type {UnpricedPlan} from "../model/fleet/size-fleet.js";
 import {type ClusterCreationAndUpgradeTimes, describeMachineProvisioningSpeed} from "../model/rollout/rollout.js";
@@ -19,7 +19,7 @@ export function summarizeCreationAndUpgradeTimes(
 ): string {
   const {time, upgrade, fleet, provisioning, scaleOut} = rollout;
   const beyond = scaleOut.extrapolated && scaleOut.measuredTo;
-  const describeBottleneck = (id: string) =>
+  const describeBottleneck = (id: MessageKey<"rollout-wait">) =>
     formatMessage(catalog, `rollout-wait/${id}`, {capi: scenario.capiVersion, beyond});
   const next = time.waits
     .filter(({id}) => id !== time.slowest)

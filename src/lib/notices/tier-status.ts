@@ -2,7 +2,7 @@
 
 import {evaluateAsNumbers} from "../common/engine/value.js";
 import {formatPercent} from "../common/text/format.js";
-import {formatMessage} from "../inputs/catalog/messages.js";
+import {formatMessage, type MessageKey} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {type BomTier, type DedicatedNodesEligibleTierId, includesBomTier} from "../inputs/tiers/registry.js";
@@ -46,7 +46,7 @@ export function explainBomTierStatus(tier: BomTier, planned: Plan, catalog: Cata
   return createStatus(isOn || management.layout === "hierarchical" ? "fleet" : "fleet-off", input, catalog);
 }
 
-function createStatus(reason: string, input: ScenarioInput | null, catalog: Catalog): BomTierStatus {
+function createStatus(reason: MessageKey<"tier">, input: ScenarioInput | null, catalog: Catalog): BomTierStatus {
   return {why: formatMessage(catalog, `tier/${reason}`), input, thresholdClusters: null};
 }
 

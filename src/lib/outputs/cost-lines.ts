@@ -2,7 +2,7 @@
 
 import {type ColumnDefinitions, defineColumn} from "../common/text/columns.js";
 import {formatDecimal, formatPriceWithoutSymbol, formatUnitPrice} from "../common/text/format.js";
-import {formatMessage} from "../inputs/catalog/messages.js";
+import {formatMessage, formatVariant} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {getBomRoleDisplayName} from "../inputs/catalog/vocabulary.js";
 import type {PlanBomLine} from "../model/base/bill.js";
@@ -116,7 +116,7 @@ function describeItem({id, kind, item, lineId}: CostLineItem, plan: Plan, catalo
   if (kind !== "transfer") return name;
 
   // A traffic line's ID consists of the region's position and the flow, such as region3/sync.
-  const [place = "", flow] = id.split("/");
+  const [place = "", flow = ""] = id.split("/");
   const region = scenario.regions[Number(place.replace("region", "")) - 1]?.name ?? place;
-  return formatMessage(catalog, `traffic/${flow}`, {item: name, region});
+  return formatVariant(catalog, "traffic", flow, {item: name, region});
 }

@@ -16,6 +16,7 @@ import {getHostRegion} from "../model/base/host-region.js";
 import {findMachines, indexMonthlyPayments, nameExpense} from "../model/cost/bom-costs.js";
 import {type CostLineItem, getCostLineTermMonths} from "../model/cost/cost.js";
 import {roundUpToOrderableDiskGiB} from "../model/cost/disk-size.js";
+import {findServersOfLine} from "../model/cost/hosts.js";
 import {getHypervisorName} from "../model/cost/licenses.js";
 import {type CostCategory, createPricingContext, getCostItemLabel, getRegionCatalog} from "../model/cost/pricing.js";
 import type {VmsProvisionedForBomLine} from "../model/cost/purchase-summary.js";
@@ -216,7 +217,9 @@ function buildMachineParams(
 function buildServerParams({region, servers}: HardwarePurchase, plan: Plan, catalog: Catalog): MessageParams {
   const {cost, scenario} = plan;
   const findLine = (kind: CostCategory) =>
-    cost?.lines.find((line) => line.kind === kind && line.region === servers.region && !line.id.includes("drives"));
+    cost?.lines.find(
+      (line) => line.kind === kind && findServersOfLine(line, cost.hosts) === servers && !line.id.includes("drives")
+    );
   const isBareMetal = usesBareMetalNodes(scenario);
 
   return {

@@ -15,7 +15,7 @@ import {isMetered} from "../analyses/growth/monthly-cost.js";
 import {sumQuantity} from "../analyses/growth/orders/describe.js";
 import {formatScheduleRegion, isVmOnServer, type OrderItem, roundQuantity} from "../analyses/growth/orders/item.js";
 import {isItemOf, listPendingOrders, type PendingOrder} from "../analyses/growth/orders/pending.js";
-import {getOrder} from "../analyses/growth/orders/schedule.js";
+import {getFirstOrder, getOrder} from "../analyses/growth/orders/schedule.js";
 import {roundToNearestCent} from "../analyses/growth/prepayments.js";
 import {lazy} from "../common/engine/value.js";
 import {lowerFirst} from "../common/text/format.js";
@@ -49,7 +49,7 @@ export function buildFirstOrderRows(
   const toSource = (plan: Plan): Source => ({plan, costs: listCostRows(plan, isHardwareCost, catalog, texts)});
   const first = toSource(periods[0].plan);
   const order = getOrder(forecast, 0);
-  const licenses = listPurchases(current, catalog, order).flatMap((purchase) =>
+  const licenses = listPurchases(current, catalog, getFirstOrder(forecast)).flatMap((purchase) =>
     isHardwarePurchase(purchase) ? [] : purchase
   );
   const toLicenseRow = (license: License) => buildLicenseRow(license, licenses, growth.settings.horizon, texts);

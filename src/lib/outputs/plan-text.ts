@@ -19,11 +19,18 @@ import {describeTierPrice, offerCanary, offerOtherMetricsStore} from "../analyse
 import {describeNkpClusterGuidance} from "../analyses/designs/offers/nkp-guidance.js";
 import {forecastRemainingCapacity} from "../analyses/growth/capacity-table.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
-import {buildForecastHeadline, describeFleetGrowth} from "../analyses/growth/headline.js";
+import {describeCapacity, formatForecastSummaryParagraph} from "../analyses/growth/headline.js";
 import {findExtraHostPurchase} from "../analyses/growth/money.js";
-import {getOrder} from "../analyses/growth/orders/schedule.js";
+import {describeNextOrder, describeOrders} from "../analyses/growth/next-order.js";
+import {getFirstOrder} from "../analyses/growth/orders/schedule.js";
+import {describeChangeSinceApproval} from "../analyses/growth/since-approval.js";
 import {formatPoolCapacity, getPoolKey, listPoolRows, type NodeUtilization} from "../analyses/hardware/pool-rows.js";
-import {type Currency, convertDollarAmountsInText, formatCurrencyAmount} from "../common/text/currency.js";
+import {
+  type Currency,
+  convertDollarAmountsInText,
+  formatCurrencyAmount,
+  getDisplayCurrency
+} from "../common/text/currency.js";
 import {
   formatCount,
   formatNumber,
@@ -59,11 +66,11 @@ import {
   describeManagementClusters,
   describePaymentTermsAndPriceCaveats,
   describePlanCost,
-  formatPlanHeadline,
   hasAnyPricedItem
 } from "../notices/headline.js";
 import {buildQuotaTableRows, type QuotaTableRow} from "../notices/open-quotas.js";
 import {listNotices} from "../notices/plan-notices.js";
+import {describeInfeasibilityOrExceededLimit, describeManagementClusterCount} from "../notices/summary.js";
 import {describeHardwareChange, listDisabledOptionalBomTiers} from "../notices/tiers.js";
 import {formatMissedRequirements} from "./designs.js";
 import {formatFlagsForText} from "./flags-to-add.js";
@@ -96,7 +103,7 @@ export interface PlanReportOptions {
 const FLAGS_NEEDED = "flags-needed";
 
 /**
- * Formats a plan's summary, BOM, cost, first bottlenecks and warnings for a terminal, at most 100 columns wide.
+ * Formats a plan's headline, BOM, cost, next order and warnings for a terminal, at most 100 columns wide.
  *
  * @param forecast The growth forecast. If it is omitted, the report covers only the current fleet.
  */
@@ -109,22 +116,24 @@ export function formatPlanReport(
   const warnings = listNotices(plan).filter(({level, code}) => level === "warning" || code === FLAGS_NEEDED);
   const notes = listNotices(plan).filter((notice) => !warnings.includes(notice));
   const bom = buildBom(plan, {addedPurchase: findExtraHostPurchase(plan, forecast?.money)});
-  const purchases = listPurchases(plan, catalog, forecast && getOrder(forecast, 0));
-  const hardware = [bomSection(plan, bom, catalog, forecast, details), formatPurchasesSection(purchases, bom.currency)];
+  const purchases = listPurchases(plan, catalog, forecast && getFirstOrder(forecast));
+  const shown = details ? purchases : purchases.filter(({unitPrice}) => unitPrice !== undefined);
+  const hardware = [bomSection(plan, bom, catalog, forecast, details), formatPurchasesSection(shown, bom.currency)];
 
   return joinParagraphs(
     formatMissedRequirements(
       forecast ? findForecastMisses(forecast) : findRequirementMisses([{plan}], catalog),
       bom.currency
     ),
-    wrapText(formatSummary(plan, catalog, forecast)),
+    wrapText(formatHeadline(plan, catalog, forecast)),
     formatTitledSection(
       "Overrides",
       formatBulletList(describeOverrides(plan.scenario, catalog).map(({label, value}) => `${label}: ${value}`))
     ),
     ...(purchases.some(isHardwarePurchase) ? hardware.reverse() : hardware),
     costSection(plan, catalog, forecast),
-    forecast && closestLimitsSection(forecast, details),
+    forecast && nextOrderSection(forecast),
+    forecast && details && closestLimitsSection(forecast),
     formatTitledSection(
       "Warnings",
       formatNoticeList([...warnings, ...(forecast ? listForecastWarnings(forecast) : [])], bom.currency),
@@ -139,16 +148,31 @@ export function formatPlanReport(
   );
 }
 
-function formatSummary(plan: Plan, catalog: Catalog, forecast: GrowthForecastWithP90Budget | undefined): string {
-  if (!forecast) return formatPlanHeadline(plan, catalog);
-  const {heading, lead} = buildForecastHeadline(forecast);
-  return `${heading} ${lead}`;
+/** Returns the Overview's headline, followed by the reason if the plan cannot be built or exceeds a limit. */
+function formatHeadline(plan: Plan, catalog: Catalog, forecast: GrowthForecast | undefined): string {
+  const hasOwned = forecast && (forecast.installed.length || plan.scenario.approved);
+  const heading = hasOwned ? describeOrders(forecast) : describeManagementClusterCount(plan);
+  return [
+    `${heading}.`,
+    describeInfeasibilityOrExceededLimit(plan, catalog),
+    forecast && describeChangeSinceApproval(forecast)
+  ]
+    .filter(Boolean)
+    .join(" ");
+}
+
+function nextOrderSection(forecast: GrowthForecast): string {
+  return formatTitledSection(
+    "Next order",
+    wrapText(`${describeNextOrder(forecast)}.`),
+    wrapText(convertDollarAmountsInText(describeCapacity(forecast), getDisplayCurrency(forecast.current.scenario)))
+  );
 }
 
 function formatDetailsHint(noteCount: number): string {
   const last = noteCount ? formatCount(noteCount, "notes") : "cost breakdown";
   return [
-    `Add --details for the action plan, per-node sizing, optional tiers, all limits and ${last}.`,
+    `Add --details for licenses, prerequisites, limits, the action plan, optional tiers and ${last}.`,
     'Run "headroom designs" for other designs and ways to save.'
   ].join("\n");
 }
@@ -160,11 +184,14 @@ function bomSection(
   forecast: GrowthForecastWithP90Budget | undefined,
   details = false
 ): string {
+  const isAmortized = bom.lines.some(({amortized, monthly}) => amortized !== monthly);
   const row = (name: string, sizes: readonly string[], totals: BomTotals) => [
     name,
     sizes.join("\n"),
     ...[totals.vms, totals.vcpu, totals.memoryGiB, totals.diskGiB].map(formatWhole),
-    ...bomCostColumnKeys.map((key) => formatCost(totals[key], bom.currency))
+    ...bomCostColumnKeys.map((key) =>
+      key === "amortized" && !isAmortized ? "" : formatCost(totals[key], bom.currency)
+    )
   ];
   const groupRow = (group: BomGroup) => {
     const sizes = group.tier ? [...describeBomLineSizes(group.lines), describeExistingNodes(group.lines)] : [];
@@ -191,10 +218,9 @@ function bomSection(
       rows
     ),
     reserve && wrapText(reserve),
-    wrapText(`${describePrerequisites(plan)} ${describeEtcdDiskTargets(plan)}`.trim()),
-    wrapText(describeTiersOmittedByInstaller(bom.lines, plan.scenario)),
-    // Pricing the cap forecasts the fleet twice more, so only the detailed report does it.
-    wrapText(describeNkpClusterGuidance(plan, catalog, details ? forecast?.growth.today : undefined))
+    details && wrapText(`${describePrerequisites(plan)} ${describeEtcdDiskTargets(plan)}`.trim()),
+    details && wrapText(describeTiersOmittedByInstaller(bom.lines, plan.scenario)),
+    details && wrapText(describeNkpClusterGuidance(plan, catalog, forecast?.growth.today))
   );
 }
 
@@ -220,13 +246,10 @@ function costSection(plan: Plan, catalog: Catalog, forecast: GrowthForecastWithP
   return formatTitledSection("Cost (management plane only)", table, summary && wrapText(summary));
 }
 
-function closestLimitsSection(forecast: GrowthForecastWithP90Budget, withNotes = false): string {
+function closestLimitsSection(forecast: GrowthForecastWithP90Budget): string {
   const {rows} = forecastRemainingCapacity(forecast);
   const table = formatFirstBottlenecksTable(rows, forecast.months.at(-1)?.fleet.date);
-  const hasSeveral = forecast.current.management.clusters > 1;
-  const scope =
-    hasSeveral && wrapText("Object and VM counts are per management cluster. CPU and memory are summed across nodes.");
-  return formatTitledSection(FIRST_BOTTLENECKS_TITLE, table, withNotes ? formatFirstBottlenecksNotes(rows) : scope);
+  return formatTitledSection(FIRST_BOTTLENECKS_TITLE, table, formatFirstBottlenecksNotes(rows));
 }
 
 function formatDetails(
@@ -239,7 +262,7 @@ function formatDetails(
   const convert = (text: string) => convertDollarAmountsInText(text, bom.currency);
   const existingHosts = checkExistingHostCapacity(plan, catalog);
   return joinParagraphs(
-    forecast && formatTitledSection("Forecast", wrapText(describeFleetGrowth(forecast.growth, catalog))),
+    forecast && formatTitledSection("Forecast", wrapText(formatForecastSummaryParagraph(forecast, catalog))),
     forecast && formatActionPlanSection(forecast),
     existingHosts &&
       formatTitledSection(

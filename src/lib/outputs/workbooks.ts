@@ -6,7 +6,7 @@ import {isHardwarePurchase, listPurchases, type Purchase} from "../analyses/bom/
 import {listScenarioSettingsForPrintout} from "../analyses/compare/assumptions.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {findExtraHostPurchase} from "../analyses/growth/money.js";
-import {getOrder} from "../analyses/growth/orders/schedule.js";
+import {getFirstOrder} from "../analyses/growth/orders/schedule.js";
 import {buildOrderSchedule} from "../analyses/growth/orders/table.js";
 import {type Currency, getDisplayCurrency} from "../common/text/currency.js";
 import type {CsvCell} from "../common/text/format.js";
@@ -47,7 +47,7 @@ export function buildPlanWorkbook(
 ): Promise<Blob> {
   const currency = getDisplayCurrency(plan.scenario);
   const plans = listPlansToExport(plan, forecast);
-  const purchases = listPurchases(plan, forecast.catalog, getOrder(forecast, 0));
+  const purchases = listPurchases(plan, forecast.catalog, getFirstOrder(forecast));
   const bomSheet = {
     sheet: "BOM",
     data: buildBomRows(plan, purchases, forecast, currency),

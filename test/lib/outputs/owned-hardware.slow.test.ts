@@ -11,7 +11,7 @@ import {approvePlan} from "../../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth, type GrowthForecast} from "../../../src/lib/analyses/growth/forecast.js";
 import {buildCostSummaryRows, findExtraHostPurchase} from "../../../src/lib/analyses/growth/money.js";
 import {sumQuantity} from "../../../src/lib/analyses/growth/orders/describe.js";
-import {getOrder} from "../../../src/lib/analyses/growth/orders/schedule.js";
+import {getFirstOrder, getOrder} from "../../../src/lib/analyses/growth/orders/schedule.js";
 import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
 import {HYPERVISOR_LICENSE_PRICE_ID} from "../../../src/lib/model/cost/licenses.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
@@ -60,7 +60,7 @@ function expectAgreement(input: ScenarioInput): void {
   const servers = sumQuantity(order, "server");
   expect(sum(quote, ({item, quantity}) => (item === "Server" || item === "Host" ? quantity : 0))).toBe(servers);
   if (planned.cost?.hosts.length) {
-    const purchases = listPurchases(planned, catalog, order);
+    const purchases = listPurchases(planned, catalog, getFirstOrder(result));
     const count = (wanted: string) => sum(purchases, ({kind, quantity}) => (kind === wanted ? quantity : 0));
     expect([count("server"), count("drives"), count("hypervisor-license")]).toEqual(
       (["server", "drives", "license"] as const).map((kind) => sumQuantity(order, kind))
@@ -97,7 +97,7 @@ test("servers that the user lists are subtracted from the order", () => {
     ownHosts: {hosts: 9, cores: 16, memoryGiB: 128, diskTB: 3.84}
   };
   const result = forecast(input);
-  const [servers] = listPurchases(plan(input, result.catalog), result.catalog, getOrder(result, 0));
+  const [servers] = listPurchases(plan(input, result.catalog), result.catalog, getFirstOrder(result));
   expectAgreement(input);
   expect(servers?.owned).toBe(9);
   expect(Number(servers?.quantity) - Number(servers?.forGrowth)).toBe(Number(servers?.required) - 9);

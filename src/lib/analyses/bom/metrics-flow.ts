@@ -38,7 +38,7 @@ export function listMetricsStages(plan: Plan, catalog: Catalog): MetricsStage[] 
     `${formatCurrencyAmount(
       sum(some, ({amortized}) => amortized),
       currency
-    )}/month`;
+    )}/month${some.some(({amortized, monthly}) => amortized !== monthly) ? " amortized" : ""}`;
   const count = (some: readonly BomLine[], noun: string) => {
     const quantity = sum(some, (line) => line.quantity);
     return quantity ? [formatCount(quantity, noun)] : [];

@@ -85,11 +85,27 @@ export interface LicensePurchase extends PurchaseFields {
 export type Purchase = HardwarePurchase | LicensePurchase;
 
 /** An item of a forecast's first order. Only servers and drives affect the purchases. */
-export interface OrderedQuantity {
+interface OrderedQuantity {
   readonly kind: string;
   readonly region: string;
   readonly quantity: number;
   readonly upfront: number;
+}
+
+/** What a forecast's first order buys, and what its nodes need in licenses. */
+export interface FirstOrder<Item = OrderedQuantity> {
+  readonly items: readonly Item[];
+  readonly licenses: Readonly<Partial<Record<LicenseUnit, number>>>;
+  /** Describes the nodes that the licenses cover. */
+  readonly nodes: string;
+}
+
+/** Counts the management plane's licenses for the nodes of a plan. */
+export function countLicenses(plan: Plan, catalog: Catalog): Omit<FirstOrder, "items"> {
+  return {
+    licenses: Object.fromEntries(managementLicenseUnits.map((id) => [id, countUnits(id, plan, catalog)])),
+    nodes: describeManagementNodes(plan, catalog)
+  };
 }
 
 export const isHardwarePurchase = (purchase: Purchase): purchase is HardwarePurchase => "servers" in purchase;
@@ -99,18 +115,18 @@ export const isHardwarePurchase = (purchase: Purchase): purchase is HardwarePurc
  *
  * @param firstOrder The forecast's first order, which can include servers for growth.
  */
-export function listPurchases(plan: Plan, catalog: Catalog, firstOrder?: readonly OrderedQuantity[]): Purchase[] {
+export function listPurchases(plan: Plan, catalog: Catalog, firstOrder?: FirstOrder): Purchase[] {
   if (!plan.cost) return [];
 
   const {hosts} = plan.cost;
   const hardware = plan.scenario.regions.flatMap(({name}) => {
     const servers = hosts.find(({region}) => region === name) ?? hosts[0];
-    return servers ? listHardware(name, servers, firstOrder, plan, catalog) : [];
+    return servers ? listHardware(name, servers, firstOrder?.items, plan, catalog) : [];
   });
   return [
     ...hardware,
     ...listHypervisorLicenses(hardware, plan, catalog),
-    ...listPlatformLicenses("management-license", plan, catalog),
+    ...listPlatformLicenses("management-license", plan, catalog, firstOrder),
     ...listPlatformLicenses("workload-license", plan, catalog)
   ];
 }
@@ -277,7 +293,8 @@ function findIncludingProduct(isWorkload: boolean, scenario: Scenario): string |
 function listPlatformLicenses(
   kind: "management-license" | "workload-license",
   plan: Plan,
-  catalog: Catalog
+  catalog: Catalog,
+  firstOrder?: FirstOrder
 ): LicensePurchase[] {
   const {scenario, cost, provisioned} = plan;
   const isWorkload = kind === "workload-license";
@@ -295,17 +312,21 @@ function listPlatformLicenses(
     if (!required || !provisioned) return [];
 
     const owned = countOwnedUnits(id, plan, catalog);
+    const missing = Math.max(0, required - owned);
+    const quantity = Math.max(missing, (firstOrder?.licenses[id] ?? 0) - owned);
     const lines = isWorkload ? cost?.workloadLicenses?.lines : cost?.lines;
     const costLines = lines?.filter((line) => line.id === getLicenseCostLineId(id)) ?? [];
     return {
       kind,
       name: `${platform ?? "Platform"} license, ${isWorkload ? "workload clusters" : "management plane"}`,
       region: "",
-      specification: isWorkload ? describeWorkloadNodes(plan, catalog) : describeManagementNodes(plan, catalog),
+      specification: isWorkload
+        ? describeWorkloadNodes(plan, catalog)
+        : (firstOrder?.nodes ?? describeManagementNodes(plan, catalog)),
       owned,
       required,
-      quantity: Math.max(0, required - owned),
-      forGrowth: 0,
+      quantity,
+      forGrowth: quantity - missing,
       unit: getLicenseUnitName(id),
       unitPrice: scenario.licences[id],
       ...(includedWith && {includedWith}),

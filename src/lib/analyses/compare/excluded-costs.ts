@@ -21,11 +21,13 @@ export function listLargestExcludedCosts(planned: Plan, catalog: Catalog): strin
   const unpriced = (cost?.notIncluded ?? listUnmodeledCosts(scenario, catalog)).filter(({month}) => month === null);
   const fees = catalog.prices && estimateWorkloadControlPlaneFees(scenario, catalog.prices);
   const vmManager = unpriced.find(({id}) => vmManagerCostIds.includes(id));
-  const amounts = [
-    {id: "fees", usd: fees?.monthly ?? 0, params: {clusters: fees?.clusters}},
-    {id: "licenses", usd: cost?.workloadLicenses?.month.plan ?? 0, params: {}},
-    {id: "vm-managers", usd: vmManager ? priceVmManagers(planned, catalog) : 0, params: {item: vmManager?.item}}
-  ].filter(({usd}) => usd >= 1);
+  const amounts = (
+    [
+      {id: "fees", usd: fees?.monthly ?? 0, params: {clusters: fees?.clusters}},
+      {id: "licenses", usd: cost?.workloadLicenses?.month.plan ?? 0, params: {}},
+      {id: "vm-managers", usd: vmManager ? priceVmManagers(planned, catalog) : 0, params: {item: vmManager?.item}}
+    ] as const
+  ).filter(({usd}) => usd >= 1);
 
   const parts = unpriced.flatMap(({id, item}) => (largeUnpricedIds.includes(id) ? lowerFirst(item) : []));
   return [

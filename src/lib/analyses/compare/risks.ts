@@ -3,7 +3,7 @@
 import {sort, sum} from "d3-array";
 import {formatPercent, formatUsd, splitSentences} from "../../common/text/format.js";
 import type {MessageParams} from "../../common/text/message-template.js";
-import {formatMessage} from "../../inputs/catalog/messages.js";
+import {formatMessage, type MessageKey} from "../../inputs/catalog/messages.js";
 import {type BomTierId, getBomTierContainingRole} from "../../inputs/tiers/registry.js";
 import {getSizingMethodTraits} from "../../model/base/basis-traits.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
@@ -95,7 +95,7 @@ function assessEstimates(planned: Plan, {catalog}: GrowthForecast): Assumption[]
   const {cost, scenario} = planned;
   if (!cost) return [];
 
-  const toRisk = (id: string, lines: typeof cost.lines, params: MessageParams = {}): Assumption => {
+  const toRisk = (id: MessageKey<"memo-risk">, lines: typeof cost.lines, params: MessageParams = {}): Assumption => {
     const usdAtStake = sum(lines, ({month}) => month.plan);
     const stake = {amount: formatUsd(Math.round(usdAtStake)), share: formatPercent(usdAtStake / cost.month.plan)};
     return {text: formatMessage(catalog, `memo-risk/${id}`, {...stake, ...params}), usdAtStake};

@@ -5,7 +5,7 @@ import {memoize} from "../../common/engine/memoize.js";
 import {lowerFirst, upperFirst} from "../../common/text/format.js";
 import type {MessageParams} from "../../common/text/message-template.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
-import {formatMessage} from "../../inputs/catalog/messages.js";
+import {formatMessage, type MessageKey} from "../../inputs/catalog/messages.js";
 import {cloudCommitmentTermLabels} from "../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {formatFleetProviders, listFleetPriceBookIds} from "../../inputs/scenario/region-providers.js";
@@ -127,7 +127,8 @@ function findLowestCost(
 function priceLayout(layout: Layout, {input, scenario, catalog, today, planToday}: Fleet): PricedLayout {
   const offer = {...priceOffer(input, layout.changes, catalog, today), id: layout.id, label: layout.name};
   const {design} = offer;
-  const text = (id: string, params: MessageParams) => formatMessage(catalog, `layout-row/${id}`, params);
+  const text = (id: MessageKey<"layout-row">, params: MessageParams) =>
+    formatMessage(catalog, `layout-row/${id}`, params);
 
   const {survive = scenario.survive} = layout.changes;
   const keepsRequirement = ["none", survive, survive === "region" && "management-cluster"].includes(scenario.survive);

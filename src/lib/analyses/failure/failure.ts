@@ -9,7 +9,7 @@ import {
   type ModelValue,
   toNumberBranchingOnSamples
 } from "../../common/engine/value.js";
-import {formatMessage} from "../../inputs/catalog/messages.js";
+import {formatMessage, formatVariant} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
@@ -91,9 +91,10 @@ export const analyzeZoneClusterAndRegionOutages = memoize((plan: Plan, tables: C
  * Returns a note on what the recovery time (RTO) estimate covers, such as restoring objects and reconnecting agents.
  */
 export const describeRtoAssumptions = (scenario: Plan["scenario"], catalog: Catalog): string =>
-  formatMessage(
+  formatVariant(
     catalog,
-    `restore-counts/${needsSeparatePlatformRestore({scenario, catalog}) ? resolvePlatformId(scenario) : "cluster-api"}`
+    "restore-counts",
+    needsSeparatePlatformRestore({scenario, catalog}) ? resolvePlatformId(scenario) : "cluster-api"
   );
 
 /** Analyzes one failure: its outcome, the missing hardware, the recovery time and a description. */

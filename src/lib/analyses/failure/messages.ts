@@ -4,7 +4,7 @@ import type {LowLikelyHigh} from "../../common/engine/estimates.js";
 import {type ModelValue, type ModelValuesAsNumbers, toNumberBranchingOnSamples} from "../../common/engine/value.js";
 import {formatDuration, formatNumber, formatQuantity} from "../../common/text/format.js";
 import type {MessageParams} from "../../common/text/message-template.js";
-import {formatMessage} from "../../inputs/catalog/messages.js";
+import {formatMessage, formatVariant} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {includesBomTier} from "../../inputs/tiers/registry.js";
 import {describeInstanceChanges} from "../../model/cost/purchase-summary.js";
@@ -194,10 +194,10 @@ function describeFailover(
   };
   const sentences = [
     ...(outcome !== "goes-on" || scope === "site"
-      ? [`takeover/${outcome}${failsOver && needsRebuild ? "/anew" : ""}`]
+      ? [formatVariant(catalog, "takeover", `${outcome}${failsOver && needsRebuild ? "/anew" : ""}`, params)]
       : []),
-    ...(exceeds.length && !exceedsHardLimit ? ["takeover-limits"] : [])
-  ].map((id) => formatMessage(catalog, id, params));
+    ...(exceeds.length && !exceedsHardLimit ? [formatMessage(catalog, "takeover-limits", params)] : [])
+  ];
   return {sentences, takes: formatMessage(catalog, `takes/${outcome}`, params), exceeds};
 }
 

@@ -4,7 +4,7 @@ import {ascending, greatest, max} from "d3-array";
 import {formatLongDate} from "../../common/text/dates.js";
 import type {MessageParams} from "../../common/text/message-template.js";
 import {toSentenceCase} from "../../common/text/sentence-case.js";
-import {formatMessage} from "../../inputs/catalog/messages.js";
+import {formatMessage, formatVariant} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getCapacityLimitRow} from "../../model/base/context.js";
 import {formatForecastDate, isDueWithinOneMonth} from "../../model/base/forecast-dates.js";
@@ -99,7 +99,7 @@ export function buildActionPlan(forecast: GrowthForecast, catalog: Catalog): Act
     const {date, orderBy, late} = task.deadline;
     const why = shortage
       ? describeCapacityShortage(shortage, catalog)
-      : formatMessage(catalog, `reason/${task.why ?? id}`, params);
+      : formatVariant(catalog, "reason", task.why ?? id, params);
     const isFirst = date === start && !shortage;
     const isOrdered =
       kind === "order" &&
@@ -112,7 +112,7 @@ export function buildActionPlan(forecast: GrowthForecast, catalog: Catalog): Act
       date: max([orderBy, today]) ?? today,
       neededBy: date,
       late,
-      what: formatMessage(catalog, `action/${id}`, params),
+      what: formatVariant(catalog, "action", id, params),
       why: formatMessage(catalog, "reason/late", {
         why,
         note,
@@ -237,7 +237,7 @@ function nodeTasks(month: number, forecast: GrowthForecast): Task[] {
   const resizes = listNodeResizes(month, forecast);
   const deadline = withoutLeadTime((months[month] as GrowthForecastMonth).fleet.date);
   return resizes.map(({current: {role}, what}) => {
-    const reason = `machines/${role === "worker" ? "platform" : role}`;
+    const reason = `machines/${role === "worker" ? "platform" : role}` as const;
     const prevented = findPrevented(month, "hardware", forecast);
     const shortage = resizes.length === 1 || prevented?.reason === reason ? prevented : undefined;
     return {kind: "order", id: "nodes", deadline, params: {what, machines: formatMessage(catalog, reason)}, shortage};

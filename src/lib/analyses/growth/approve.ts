@@ -22,7 +22,7 @@ import type {GrowthForecastMonth} from "./forecast-month.js";
 import type {UndatedItem} from "./orders/item.js";
 import {listPendingOrders} from "./orders/pending.js";
 import {listOneTimeCostItems} from "./orders/prepaid-items.js";
-import {getOrder, listHeld} from "./orders/schedule.js";
+import {getFirstOrder, getOrder, listHeld} from "./orders/schedule.js";
 import {listOneTimePrepayments, ONE_TIME_FAMILY} from "./owned-lots.js";
 
 /** Returns the changes that approve a forecast's first order. The record includes whatever the user already had. */
@@ -135,7 +135,7 @@ export function recordItem(item: UndatedItem): ApprovedItem {
 }
 
 function recordLicenses(forecast: GrowthForecast): ApprovedItem[] {
-  return listPurchases(forecast.current, forecast.catalog, getOrder(forecast, 0))
+  return listPurchases(forecast.current, forecast.catalog, getFirstOrder(forecast))
     .filter(
       (purchase) => !isHardwarePurchase(purchase) && purchase.name !== HYPERVISOR_LICENSE_NAME && purchase.quantity > 0
     )

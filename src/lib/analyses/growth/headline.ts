@@ -19,7 +19,7 @@ import {hasOwnedPools} from "../../model/plan/existing-design.js";
 import {getPlanHardwareTotals, type Plan} from "../../model/plan/plan.js";
 import type {ResourceKind} from "../../model/plan/resource-uses.js";
 import {isSmallFleet} from "../../notices/demand-notices.js";
-import {checkExistingHostCapacity} from "../../notices/existing-host-fit.js";
+import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../../notices/existing-host-fit.js";
 import {describeInfeasibility, describeManagementClusters} from "../../notices/headline.js";
 import {nameBottleneck} from "../../notices/resources.js";
 import type {GrowthForecast} from "./forecast.js";
@@ -226,7 +226,7 @@ function describeHybridNeeds(plan: Plan, catalog: Catalog): string {
   });
 }
 
-function getInfrastructureKind(plan: Plan): string {
+function getInfrastructureKind(plan: Plan): "nodes" | "cloud" | "hosts" | Plan["scenario"]["hosts"] {
   const {scenario, cost} = plan;
   if (hasOwnedPools(plan)) return "nodes";
   if (!cost || getHostingPriceBookId(scenario) !== "onprem") return "cloud";
@@ -276,4 +276,20 @@ export function describeFleetGrowth(growth: GrowthForecastInputs, catalog: Catal
     toMachines: to.machines,
     to: formatForecastDate(to.date)
   });
+}
+
+/** States whether existing hardware carries today's fleet, how many clusters the hardware supports, and what limits it. */
+export function describeCapacity(forecast: GrowthForecast): string {
+  const {current, catalog} = forecast;
+  const {initial} = getRunway(forecast);
+  const ceiling = describeCeiling(initial.within(), initial, catalog, current.scenario.clusters);
+  const hosts = checkExistingHostCapacity(current, catalog);
+  const capacity = ceiling
+    ? formatMessage(catalog, "answer/room", {
+        clusters: ceiling.clusters,
+        bottleneck: nameBottleneck(initial.within(), initial, catalog)
+      })
+    : formatMessage(catalog, "answer/endless");
+  const fit = hosts && describeExistingHostCapacityCheck(hosts, current.scenario, catalog);
+  return [fit, (!fit || ceiling?.clusters !== 0) && capacity].filter(Boolean).join(" ");
 }

@@ -4,7 +4,7 @@ import {mean, sum} from "d3-array";
 import {exactCostSumFormula} from "../../common/engine/common-formulas.js";
 import {roundToCents} from "../../common/engine/formula-compiler.js";
 import {formatCount, formatList, upperFirst} from "../../common/text/format.js";
-import {formatMessage} from "../../inputs/catalog/messages.js";
+import {formatMessage, type MessageKey} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getHostingPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
@@ -206,7 +206,7 @@ export interface CostSummaryRow {
 }
 
 /**
- * Returns the cost summary rows: upfront, monthly, amortized monthly and TCO. If `budget` is given, a note on the TCO
+ * Returns the cost summary rows: upfront, monthly, amortized monthly if it differs, and TCO. If `budget` is given, a note on the TCO
  * row states it as the P90 budget.
  */
 export function buildCostSummaryRows(
@@ -229,6 +229,8 @@ export function buildCostSummaryRows(
     laterTerms: !money.isOnHosts && later
   });
   const {firstPeriod, ...totals} = money;
+  const orderMonthly = Math.round(firstPeriod?.monthly ?? 0);
+  const orderAmortized = Math.round(firstPeriod?.amortized ?? 0);
   const params = {
     ...totals,
     until: formatForecastDate(money.until),
@@ -236,8 +238,8 @@ export function buildCostSummaryRows(
     own: buysUpfront && Math.round(money.ownAtStart),
     ownEachMonth: Math.round(money.ownEachMonth),
     alreadyPaid: Math.round(money.alreadyPaid ?? 0),
-    orderMonthly: Math.round(firstPeriod?.monthly ?? 0),
-    orderAmortized: Math.round(firstPeriod?.amortized ?? 0),
+    orderMonthly: orderMonthly !== monthly && orderMonthly,
+    orderAmortized: orderAmortized !== amortized && orderAmortized,
     hasTerms: !money.isOnHosts && buysUpfront,
     lastMonth: lastMonth !== monthly && lastMonth,
     spread: amortized - monthly,
@@ -245,7 +247,7 @@ export function buildCostSummaryRows(
     included,
     budget
   };
-  const text = (id: string) => formatMessage(catalog, `money/${id}`, params);
+  const text = (id: MessageKey<"money">) => formatMessage(catalog, `money/${id}`, params);
 
   const tcoNotes = [text("total-note"), describeOutgrownServers(money, catalog), budget ? text("budget") : ""].filter(
     Boolean
@@ -253,7 +255,9 @@ export function buildCostSummaryRows(
   return [
     {id: "start", name: text("start"), usd: upfront, notes: [text("start-note")]},
     {id: "month", name: text("month"), usd: monthly, notes: [text("month-note")]},
-    {id: "amortized", name: text("amortized"), usd: amortized, notes: [text("amortized-note")]},
+    ...(amortized === monthly
+      ? []
+      : [{id: "amortized" as const, name: text("amortized"), usd: amortized, notes: [text("amortized-note")]}]),
     {id: "total", name: formatTcoLabel(money.months), usd: Math.round(money.tco), notes: tcoNotes}
   ];
 }

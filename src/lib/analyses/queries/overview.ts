@@ -3,6 +3,7 @@
 import {getPlanHardwareTotals} from "../../model/plan/plan.js";
 import type {Plan} from "../../model/plan/values.js";
 import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
+import type {FirstOrder} from "../bom/purchases.js";
 import {findForecastMisses, type RequirementMiss} from "../designs/assessment/requirements.js";
 import {type ActionPlanStep, buildActionPlan} from "../growth/actions.js";
 import {forecastRemainingCapacity, type RemainingCapacityForecast} from "../growth/capacity-table.js";
@@ -12,7 +13,7 @@ import {buildForecastHeadline} from "../growth/headline.js";
 import {describeOutgrownServers, type ForecastCostTotals, findExtraHostPurchase} from "../growth/money.js";
 import {describeOrders} from "../growth/next-order.js";
 import type {OrderItem} from "../growth/orders/item.js";
-import {coversGrowth, getOrder} from "../growth/orders/schedule.js";
+import {coversGrowth, getFirstOrder} from "../growth/orders/schedule.js";
 import {
   describeHardwareToReserveNow,
   findLargestPlanOnInitialHardware,
@@ -26,7 +27,7 @@ export interface OverviewPageGrowthForecast extends Pick<RemainingCapacityForeca
   /** The upfront cost, monthly cost and TCO, or `undefined` without prices. */
   readonly money: ForecastCostTotals | undefined;
   readonly addedPurchase: HardwarePrepurchasedForGrowth | undefined;
-  readonly firstOrder: readonly OrderItem[];
+  readonly firstOrder: FirstOrder<OrderItem>;
   /** The size of the first period's design, or `undefined` if it has the nodes that are required today. */
   readonly firstOrderTotals: {readonly managementClusters: number; readonly vcpu: number} | undefined;
   readonly reserve: HardwareToReserveNow | undefined;
@@ -59,7 +60,7 @@ export function buildOverviewPageGrowthForecast(forecast: GrowthForecast): Overv
     money,
     addedPurchase: findExtraHostPurchase(plan, money),
     firstOrderTotals: coversGrowth(forecast) ? sumFirstOrder(forecast.periods[0].plan) : undefined,
-    firstOrder: getOrder(forecast, 0),
+    firstOrder: getFirstOrder(forecast),
     reserve: describeHardwareToReserveNow(forecast),
     reservedFor: reserved && {
       scenario: reserved.scenario,

@@ -5,6 +5,8 @@ import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {hasOwnedPools} from "../../model/plan/existing-design.js";
 import {plan} from "../../model/plan/plan.js";
 import {type Offer, priceOffer} from "../designs/offers/offer.js";
+import {editPools, type PoolEdit} from "../hardware/edits.js";
+import {getPoolKey} from "../hardware/pool-rows.js";
 import {parseSimulationUrlQuery} from "../risk/link.js";
 import {type LoadRanges, simulateManagementClusterRanges, simulateWorkloadClusterRanges} from "../risk/load-ranges.js";
 import {type PoolSimulation, simulatePoolLoads, sizeForP90} from "../risk/pool-p90.js";
@@ -13,6 +15,8 @@ import type {WorkloadClusterDataTables} from "../workload/figures.js";
 
 /** The P90 of the load on the node pools on screen. */
 export interface PoolP90 extends Pick<PoolSimulation, "p90"> {
+  /** The hardware that each pool would need if its P90 exceeds its nodes, by `getPoolKey()`. */
+  readonly needs: Readonly<Record<string, PoolEdit[1]>>;
   /** The changes that size the pools for their P90, with their price. It is `undefined` if none needs to grow. */
   readonly offer: Offer | undefined;
 }
@@ -26,8 +30,13 @@ export interface WorkloadClusterQuery extends Pick<WorkloadClusterDataTables, "r
 export function computePoolP90(input: ScenarioInput, catalog: Catalog, today: string, uncertainty = ""): PoolP90 {
   const planned = plan(input, catalog);
   const simulation = simulatePoolLoads(planned, catalog, parseSimulationUrlQuery(uncertainty).uncertainty);
-  const changes = hasOwnedPools(planned) || !planned.cost ? undefined : sizeForP90(planned, catalog, simulation);
-  return {p90: simulation.p90, offer: changes && priceOffer(input, changes, catalog, today)};
+  const edits = sizeForP90(planned, catalog, simulation);
+  const canOffer = edits.length > 0 && planned.cost && !hasOwnedPools(planned);
+  return {
+    p90: simulation.p90,
+    needs: Object.fromEntries(edits.map(([row, hardware]) => [getPoolKey(row), hardware])),
+    offer: canOffer ? priceOffer(input, {pools: editPools(planned, catalog, edits)}, catalog, today) : undefined
+  };
 }
 
 export function computeLoadRanges(

@@ -2,7 +2,6 @@
 
 import {least, range} from "d3-array";
 import type {Catalog} from "../../inputs/catalog/tables.js";
-import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {pickNonDefaultFields} from "../../inputs/scenario/scenario.js";
 import {type CpuAndMemory, type CpuOrMemoryKey, mapCpuAndMemory} from "../../model/base/resources.js";
 import {listPoolLoads} from "../../model/fleet/pool-loads.js";
@@ -51,11 +50,11 @@ export function simulatePoolLoads(
 }
 
 /**
- * Returns the changes that enlarge each pool whose P90 exceeds its nodes, or `undefined` if none does. A pool gets the
+ * Lists the edits that enlarge each pool whose P90 exceeds its nodes. A pool gets the
  * hardware that the plan would give it in the simulation at its P90, including headroom.
  */
-export function sizeForP90(planned: Plan, catalog: Catalog, simulation: PoolSimulation): ScenarioInput | undefined {
-  const edits = listPoolRows(planned, catalog).flatMap((row): PoolEdit[] => {
+export function sizeForP90(planned: Plan, catalog: Catalog, simulation: PoolSimulation): PoolEdit[] {
+  return listPoolRows(planned, catalog).flatMap((row): PoolEdit[] => {
     let enlarged = row;
     for (const resource of resources) {
       const p90 = simulation.p90[getPoolKey(row)]?.[resource] ?? 0;
@@ -70,7 +69,6 @@ export function sizeForP90(planned: Plan, catalog: Catalog, simulation: PoolSimu
     const {count, size} = enlarged.hardware;
     return count === row.hardware.count && size === row.hardware.size ? [] : [[row, {count, size}]];
   });
-  return edits.length ? {pools: editPools(planned, catalog, edits)} : undefined;
 }
 
 /** Returns a pool after it has grown to carry its load in one simulation. The lock keeps its pods where they are. */

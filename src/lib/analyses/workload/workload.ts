@@ -11,7 +11,7 @@ import {
   toNumberBranchingOnSamples
 } from "../../common/engine/value.js";
 import {formatPercent} from "../../common/text/format.js";
-import {formatMessage} from "../../inputs/catalog/messages.js";
+import {formatMessage, type MessageKey} from "../../inputs/catalog/messages.js";
 import type {Catalog, ReferenceTables} from "../../inputs/catalog/tables.js";
 import {capacityLimitSeverities, capacityLimitSeverityLabels} from "../../inputs/catalog/vocabulary.js";
 import {type Explanation, evaluateWithExplanations} from "../../model/base/explanation.js";
@@ -137,7 +137,7 @@ export function summarizeWorkloadCluster(
   const [closestLimit] = limits;
   const over = limits.filter(({status}) => status === "over").length;
   const untestedSize = warnings.find(({id}) => id === "nodes" || id === "pods");
-  const messageKey = (closestLimit?.used.likely ?? 0) < LOW_UTILIZATION ? "far" : closestLimit?.status;
+  const messageKey = !closestLimit || closestLimit.used.likely < LOW_UTILIZATION ? "far" : closestLimit.status;
 
   const messages = [
     formatMessage(catalog, `workload/${messageKey}`, {nodes: likely("cluster.nodes"), over}),
@@ -180,7 +180,7 @@ export function listUntestedScaleWarnings(
   const getConstant = (id: string) => catalog.workloadConstants.find((row) => row.id === id)?.likely ?? 0;
   const etcdNodes = Math.max(...catalog.etcdClasses.map(({exampleNodes}) => exampleNodes));
 
-  const ranges: readonly [id: string, asked: number, measured: number, source: string][] = [
+  const ranges: readonly [id: MessageKey<"workload">, asked: number, measured: number, source: string][] = [
     ["nodes", nodes, getThreshold("cluster-nodes"), "k8s-slos"],
     ["pods", pods, getThreshold("cluster-pods"), "k8s-slos"],
     ["dns-memory", pods, getConstant("pods-at-churn"), "coredns-scaling"],

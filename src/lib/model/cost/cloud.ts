@@ -5,7 +5,7 @@ import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
 import {branchOnModelValues, branchOnNestedModelValues, evaluateAsNumbers} from "../../common/engine/value.js";
 import type {MessageParams} from "../../common/text/message-template.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
-import {formatMessage} from "../../inputs/catalog/messages.js";
+import {formatMessage, type MessageKey} from "../../inputs/catalog/messages.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import {
   type BomLineMachines,
@@ -264,7 +264,7 @@ type FitFailure = {readonly noMatch: NoMatchingInstanceReason; readonly otherArc
 function reportUnpriced(
   line: LineLocation,
   field: UnpricedItem["field"],
-  id: string,
+  id: MessageKey<"unpriced">,
   params: MessageParams,
   pricing: PricingContext
 ) {

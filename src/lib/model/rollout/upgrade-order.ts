@@ -3,7 +3,7 @@
 import {least} from "d3-array";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
 import {getManagementLayoutParameter} from "../../inputs/catalog/lookup.js";
-import {formatMessage} from "../../inputs/catalog/messages.js";
+import {formatMessage, formatVariant} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {UnpricedPlan} from "../fleet/size-fleet.js";
 
@@ -53,9 +53,10 @@ export function scheduleUpgradeStages(
     .filter(({ids}) => ids.length)
     .map(({kind, name, ids}) => {
       const days = evaluateAsNumbers(() => getManagementLayoutParameter(`upgrade-days-${kind}`, catalog)).likely;
-      const description = formatMessage(
+      const description = formatVariant(
         catalog,
-        `upgrade-stage/${kind}${kind === "rest" && !first.length ? "/all" : ""}`,
+        "upgrade-stage",
+        `${kind}${kind === "rest" && !first.length ? "/all" : ""}`,
         {
           name,
           region

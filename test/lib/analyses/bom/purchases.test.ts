@@ -5,7 +5,7 @@ import {isHardwarePurchase, listPurchases} from "../../../../src/lib/analyses/bo
 import {listScenarioSettingsForPrintout} from "../../../../src/lib/analyses/compare/assumptions.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {findExtraHostPurchase} from "../../../../src/lib/analyses/growth/money.js";
-import {getOrder} from "../../../../src/lib/analyses/growth/orders/schedule.js";
+import {getFirstOrder, getOrder} from "../../../../src/lib/analyses/growth/orders/schedule.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {formatBomAsCsv} from "../../../../src/lib/outputs/bom.js";
@@ -31,7 +31,7 @@ function buildPurchases(input: ScenarioInput) {
   const catalog = catalogForScenario(input);
   const plan = buildPricedPlan(input);
   const forecast = forecastGrowth(input, catalog, TODAY);
-  const purchases = listPurchases(plan, catalog, getOrder(forecast, 0));
+  const purchases = listPurchases(plan, catalog, getFirstOrder(forecast));
   return {plan, catalog, forecast, purchases, quote: buildQuoteRequestRows(plan, catalog, operations.orders, forecast)};
 }
 

@@ -21,7 +21,7 @@ describe("a commitment that is billed monthly", () => {
 
     expect(monthly).toBeGreaterThan(0);
     expect(money?.owedAfterward).toBeCloseTo(12 * monthly, 0);
-    expect(money && buildCostSummaryRows(money, catalog)[3]?.notes[0]).toMatch(
+    expect(money && buildCostSummaryRows(money, catalog).at(-1)?.notes[0]).toMatch(
       /Includes \$[\d,]+ that commitments cost after/
     );
   });

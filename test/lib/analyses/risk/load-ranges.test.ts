@@ -2,7 +2,7 @@
 
 import {quantile, range} from "d3-array";
 import {describe, expect, test} from "vitest";
-import {lockHardware} from "../../../../src/lib/analyses/hardware/edits.js";
+import {editPools, lockHardware} from "../../../../src/lib/analyses/hardware/edits.js";
 import {getPoolKey, listPoolRows} from "../../../../src/lib/analyses/hardware/pool-rows.js";
 import {
   simulateManagementClusterRanges,
@@ -97,7 +97,13 @@ describe("sizing for the P90", () => {
       const overloaded = listOverloadedAtP90(planned, catalog);
       expect(overloaded).not.toEqual([]);
 
-      const sized = plan({...input, ...sizeForP90(planned, catalog, simulatePoolLoads(planned, catalog))}, catalog);
+      const sized = plan(
+        {
+          ...input,
+          pools: editPools(planned, catalog, sizeForP90(planned, catalog, simulatePoolLoads(planned, catalog)))
+        },
+        catalog
+      );
       expect(listOverloadedAtP90(sized, catalog)).toEqual([]);
       expect(sized.evaluation.violations.pools).toEqual([]);
       expect(sized.cost?.month.plan).toBeLessThan(planned.cost?.month.high ?? 0);
@@ -111,7 +117,7 @@ describe("sizing for the P90", () => {
 
   test("changes nothing if every P90 fits", () => {
     const planned = plan({clusters: 45}, onprem);
-    expect(sizeForP90(planned, onprem, simulatePoolLoads(planned, onprem))).toBeUndefined();
+    expect(sizeForP90(planned, onprem, simulatePoolLoads(planned, onprem))).toEqual([]);
   });
 });
 

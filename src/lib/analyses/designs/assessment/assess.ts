@@ -6,7 +6,7 @@ import {memoize} from "../../../common/engine/memoize.js";
 import {memoizeByValue} from "../../../common/engine/memoize-by-value.js";
 import {evaluateAsNumbers} from "../../../common/engine/value.js";
 import {lowerFirst, upperFirst} from "../../../common/text/format.js";
-import {formatMessage} from "../../../inputs/catalog/messages.js";
+import {formatMessage, type MessageKey} from "../../../inputs/catalog/messages.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {getProviderMetadata} from "../../../inputs/catalog/vocabulary.js";
 import type {ScenarioInput} from "../../../inputs/scenario/fields.js";
@@ -182,7 +182,7 @@ function movesMore(moved: number, {growth: {scenario, today}, catalog}: GrowthFo
 
 function describeDesign(plan: Plan, last: GrowthForecastMonth, catalog: Catalog) {
   const {management, scenario} = plan;
-  const text = (id: string, params = {}) => formatMessage(catalog, `design/${id}`, params);
+  const text = (id: MessageKey<"design">, params = {}) => formatMessage(catalog, `design/${id}`, params);
   const reserve = getKeptReserve(plan);
   const finalCount = last.period.plan.management.clusters;
   const hasLayoutName = management.clusters > 1 || management.layout === "sharded";
@@ -248,7 +248,9 @@ function describePurchases({periods: [{plan}], months, orders, money, catalog}: 
   const servers = sumQuantity(orders, "server");
 
   const [purchaseKind, usageKind] =
-    plan.cost && isOnExistingHosts(plan.cost) && !plan.cost.priceBooks ? ["hosts", "room"] : ["servers", "machines"];
+    plan.cost && isOnExistingHosts(plan.cost) && !plan.cost.priceBooks
+      ? (["hosts", "room"] as const)
+      : (["servers", "machines"] as const);
   const kind = servers ? purchaseKind : usageKind;
   const quantityFor = ({provisioned, totals}: Plan) =>
     (kind === "room" ? provisioned?.totals.vcpu : provisioned?.totals.instances) ?? totals.nodes;

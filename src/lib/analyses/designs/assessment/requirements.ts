@@ -3,7 +3,7 @@
 import {greatest, sort} from "d3-array";
 import type {LowPlanHigh} from "../../../common/engine/estimates.js";
 import {formatCount, formatNumber, formatUsd} from "../../../common/text/format.js";
-import {formatMessage} from "../../../inputs/catalog/messages.js";
+import {formatMessage, type MessageKey} from "../../../inputs/catalog/messages.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import type {Scenario} from "../../../inputs/scenario/fields.js";
 import {formatForecastDate} from "../../../model/base/forecast-dates.js";
@@ -223,7 +223,7 @@ function checkNumber(
     worstSize: worstSize !== size && (id !== "maxBlastRadius" || first.index > 0) && worstSize,
     worstDate: worst.index > 0 && worst.month.fleet && formatForecastDate(worst.month.fleet.date)
   };
-  const describe = (variant: string, shownTarget?: string) => {
+  const describe = (variant: MessageKey<"requirement-miss">, shownTarget?: string) => {
     const subject = formatMessage(catalog, `requirement/${id}`, {target: shownTarget});
     return formatMessage(catalog, `requirement-miss/${variant}`, {...params, subject});
   };

@@ -4,7 +4,7 @@ import {sum} from "d3-array";
 import {evaluateAsNumbers} from "../../../common/engine/value.js";
 import {formatPercent, lowerFirst} from "../../../common/text/format.js";
 import type {MessageParams} from "../../../common/text/message-template.js";
-import {formatMessage} from "../../../inputs/catalog/messages.js";
+import {formatMessage, type MessageKey} from "../../../inputs/catalog/messages.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {getBomRoleDisplayName} from "../../../inputs/catalog/vocabulary.js";
 import {getRegionPriceBookId} from "../../../inputs/scenario/region-providers.js";
@@ -29,7 +29,7 @@ export const survivedFailureLabels = {
   region: "a region"
 } as const;
 
-type Obstacle = readonly [messageId: string, params?: MessageParams];
+type Obstacle = readonly [messageId: MessageKey<"survive">, params?: MessageParams];
 
 const resourceLabels = {
   vcpu: "CPU",

@@ -5,15 +5,19 @@ import {exactCostSumFormula} from "../../../common/engine/common-formulas.js";
 import {evaluateAsNumbers, figure, labelValueWithPlanSection} from "../../../common/engine/value.js";
 import type {Currency} from "../../../common/text/currency.js";
 import {formatList, upperFirst} from "../../../common/text/format.js";
-import {formatMessage} from "../../../inputs/catalog/messages.js";
+import {formatMessage, formatVariant} from "../../../inputs/catalog/messages.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {formatFleetProviders, isHybridFleet, usesHybridHub} from "../../../inputs/scenario/region-providers.js";
 import {roundPreservingTotal} from "../../../model/cost/cost.js";
 import {getCostBreakdownEntryLabel} from "../../../model/cost/pricing.js";
 import type {Plan, TraceablePlan} from "../../../model/plan/plan.js";
 import {describeManagementClusters, prependInfeasibilityReason} from "../../../notices/headline.js";
-import type {FailureAnalysisRow} from "../../failure/messages.js";
-import {describeAffectedClusters, type FailureBlastRadius, findLargestBlastRadius} from "../../failure/messages.js";
+import {
+  describeAffectedClusters,
+  type FailureAnalysisRow,
+  type FailureBlastRadius,
+  findLargestBlastRadius
+} from "../../failure/messages.js";
 import type {EvaluatedManagementLayout} from "./layouts.js";
 
 /** Describes the blast radius of the worst region failure. If the plan is infeasible, the text first says why. */
@@ -81,7 +85,7 @@ export function breakDownCost({cost}: TraceablePlan, catalog: Catalog) {
   return [
     ...roles.map(({id, month}) => ({id, name: upperFirst(getCostBreakdownEntryLabel(id)), month: month.plan})),
     ...flows.map(([id, lines]) => {
-      const name = formatMessage(catalog, `layout-cost/${id}`);
+      const name = formatVariant(catalog, "layout-cost", id);
       const months = lines.map(({region, month}) => labelValueWithPlanSection(region, month.plan));
       return {id: `traffic-${id}`, name, month: figure(name, "USD/month", exactCostSumFormula, ...months)};
     })

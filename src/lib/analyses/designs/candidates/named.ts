@@ -1,7 +1,7 @@
 // Lists the rows of the layout table. It plans only today's fleet, so the rows can follow a slider.
 
 import {upperFirst} from "../../../common/text/format.js";
-import {formatMessage} from "../../../inputs/catalog/messages.js";
+import {formatMessage, type MessageKey} from "../../../inputs/catalog/messages.js";
 import type {ScenarioInput} from "../../../inputs/scenario/fields.js";
 import {offersGuideSizing} from "../../../inputs/scenario/platform.js";
 import {isHybridFleet} from "../../../inputs/scenario/region-providers.js";
@@ -111,7 +111,7 @@ export function toLayout(id: string, changes: ScenarioInput, {planToday, catalog
   const isOneRegion = management.regions.length === 1;
   const {name, description} = getLayoutNameAndDescription(planned, catalog);
 
-  const text = (key: string, params = {}) => formatMessage(catalog, `layout-row/${key}`, params);
+  const text = (key: MessageKey<"layout-row">, params = {}) => formatMessage(catalog, `layout-row/${key}`, params);
   const isSingle = management.clusters === (management.environments?.length ?? 1);
   const centralName = !isOneRegion ? formatMessage(catalog, "layout-name/multi") : !isSingle ? text("several") : name;
   const isRegional = !isOneRegion && (id === "spread" || id === "failover");

@@ -2,7 +2,7 @@
 
 import {sort} from "d3-array";
 import {upperFirst} from "../../../common/text/format.js";
-import {formatMessage} from "../../../inputs/catalog/messages.js";
+import {formatMessage, type MessageKey} from "../../../inputs/catalog/messages.js";
 import {
   cloudsWithPublicPriceList,
   type PriceBook,
@@ -95,7 +95,7 @@ function listPriceBooks(scenario: Scenario, books: readonly PriceBook[], catalog
 function listHubs(scenario: Scenario, books: readonly PriceBook[], catalog: Catalog): Place[] {
   const {regions} = scenario;
   const isHub = scenario.hybridManagement === "hub";
-  const text = (id: string, params = {}) => formatMessage(catalog, `hosting/${id}`, params);
+  const text = (id: MessageKey<"hosting">, params = {}) => formatMessage(catalog, `hosting/${id}`, params);
   const getBookId = ({name}: Region) => getRegionPriceBookId(name, scenario);
   const cloudRegion = regions.find((region) => getBookId(region) !== "onprem") as Region;
 

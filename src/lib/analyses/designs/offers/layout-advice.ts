@@ -3,7 +3,7 @@
 import {evaluateAsNumbers} from "../../../common/engine/value.js";
 import {upperFirst} from "../../../common/text/format.js";
 import {getManagementLayoutParameter, getModelParameterRow, getRowById} from "../../../inputs/catalog/lookup.js";
-import {formatMessage} from "../../../inputs/catalog/messages.js";
+import {formatMessage, formatVariant, type MessageKey} from "../../../inputs/catalog/messages.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../../inputs/scenario/fields.js";
 import {getSizingMethodTraits} from "../../../model/base/basis-traits.js";
@@ -148,14 +148,16 @@ export function answerLayoutQuestions(input: ScenarioInput, catalog: Catalog, to
   const questions = Object.entries(layoutQuestions).map(([id, listChoices]) => {
     const choices = listChoices(scenario, catalog);
     const reasons = choices.flatMap((choice) =>
-      choice.isCurrent ? formatMessage(catalog, `layout-reason/${id}/${choice.reason ?? choice.id}`, choice.params) : []
+      choice.isCurrent
+        ? formatVariant(catalog, "layout-reason", `${id}/${choice.reason ?? choice.id}`, choice.params)
+        : []
     );
     const answers = choices.map(({isCurrent, changes, params, ...choice}) => ({
       id: choice.id,
-      answer: formatMessage(catalog, `layout-answer/${id}/${choice.id}`, params),
+      answer: formatVariant(catalog, "layout-answer", `${id}/${choice.id}`, params),
       instead: isCurrent ? null : describeAlternative(changes)
     }));
-    return {id, question: formatMessage(catalog, `layout-question/${id}`), reason: reasons.join(" "), answers};
+    return {id, question: formatVariant(catalog, "layout-question", id), reason: reasons.join(" "), answers};
   });
 
   const canAddFleetController = current.management.clusters > 1 && getFleetControllerKind(current) === "none";
@@ -215,8 +217,8 @@ function compareEdgeSiteOptions(planned: Plan, paid: string, catalog: Catalog): 
     tested: likely("workload-rtt-validated"),
     mbit: likely("workload-mbit-validated")
   };
-  return ["takes", "network", "line", "centre", "machines"].map((row) => {
-    const cell = (column: string) => formatMessage(catalog, `sites/${row}/${column}`, params);
+  return (["takes", "network", "line", "centre", "machines"] as const).map((row) => {
+    const cell = (column: MessageKey<"sites/takes">) => formatMessage(catalog, `sites/${row}/${column}`, params);
     return {name: cell("name"), pull: cell("pull"), reach: cell("reach")};
   });
 }

@@ -1,7 +1,7 @@
 // Offers the recommended design, and sums up a search in one line.
 
 import {formatUsd, lowerFirst} from "../../../common/text/format.js";
-import {formatMessage} from "../../../inputs/catalog/messages.js";
+import {formatMessage, type MessageKey} from "../../../inputs/catalog/messages.js";
 import {formatTcoLabel} from "../../../model/cost/cost.js";
 import type {Fleet} from "../candidates/settings.js";
 import {type DesignSearchResult, getCurrentDesign, qualifies, savesEnough} from "../search.js";
@@ -35,7 +35,7 @@ export function summarizeSearch(search: DesignSearchResult, {input, catalog, tod
   const {designs, hasRequirements} = search;
   const current = getCurrentDesign(search);
   const recommended = designs.find(({isRecommended}) => isRecommended);
-  const text = (id: string, params = {}) =>
+  const text = (id: MessageKey<"design/headline">, params = {}) =>
     formatMessage(catalog, `design/headline/${id}`, {hasRequirements, ...params});
 
   if (!recommended) {

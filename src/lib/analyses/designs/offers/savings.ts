@@ -5,7 +5,7 @@ import {sort} from "d3-array";
 import {formatPercent, formatUsd, lowerFirst, upperFirst} from "../../../common/text/format.js";
 import type {MessageParams} from "../../../common/text/message-template.js";
 import {getModelParameterRow} from "../../../inputs/catalog/lookup.js";
-import {formatMessage} from "../../../inputs/catalog/messages.js";
+import {formatMessage, formatVariant, type MessageKey} from "../../../inputs/catalog/messages.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {findProviderMetadata} from "../../../inputs/catalog/vocabulary.js";
 import type {FieldKey, ScenarioInput} from "../../../inputs/scenario/fields.js";
@@ -35,11 +35,11 @@ export interface WaysToSave {
 }
 
 interface SavingOption {
-  readonly id: string;
+  readonly id: MessageKey<"saving">;
   readonly changes: ScenarioInput;
   readonly params?: MessageParams;
   /** The ID of the trade-off's message, if several options share one. */
-  readonly tradeOffId?: string;
+  readonly tradeOffId?: MessageKey<"saving-trade-off">;
 }
 
 const RAW_RETENTION_DAYS = 30;
@@ -66,14 +66,14 @@ export function* findWaysToSave(fleet: Fleet, designs: readonly RankedDesign[] =
   ];
 
   const tiePercent = getModelParameterRow(catalog, "costs-alike").value;
-  const toSaving = ({id, changes, params, tradeOffId = id}: SavingOption): Offer[] => {
+  const toSaving = ({id, changes, params, tradeOffId}: SavingOption): Offer[] => {
     const offer = priceOffer(input, changes, catalog, today);
     const changed = offer.design;
     if (changed.tco >= current.tco * (1 - tiePercent / 100) || !isNoWorse(changed, current)) return [];
 
     const upfront = changed.upfront > current.upfront && formatUsd(changed.upfront - current.upfront);
     const label = formatMessage(catalog, `saving/${id}`, params);
-    const note = upperFirst(formatMessage(catalog, `saving-trade-off/${tradeOffId}`, {...params, upfront}));
+    const note = upperFirst(formatVariant(catalog, "saving-trade-off", tradeOffId ?? id, {...params, upfront}));
     return [{...offer, id, label, note}];
   };
 
@@ -165,8 +165,12 @@ function describeDesignOption(design: RankedDesign, current: DesignAssessment): 
 }
 
 /** Returns a list with the option if it applies, and otherwise an empty list. */
-const offerIf = (applies: unknown, id: string, changes: ScenarioInput, params: MessageParams = {}): SavingOption[] =>
-  applies ? [{id, changes, params}] : [];
+const offerIf = (
+  applies: unknown,
+  id: SavingOption["id"],
+  changes: ScenarioInput,
+  params: MessageParams = {}
+): SavingOption[] => (applies ? [{id, changes, params}] : []);
 
 /** A commitment that outlasts the `months` of the forecast is not offered, because the TCO need not have all of its cost. */
 function listPurchaseOptions({scenario, platform}: Plan, months: number, {prices}: Catalog): SavingOption[] {
@@ -225,7 +229,7 @@ function listNodeOptions(plan: Plan, catalog: Catalog): SavingOption[] {
   const hasWorkers = bill.some(({role}) => role === "platform");
   // A dedicated pool can save money, because the nodes that ran its pods can then be smaller.
   const pools = (["etcdNodes", "observabilityNodes", "controllerNodes"] as const).map((key): SavingOption => {
-    const [kind, value] = scenario[key] === "own" ? ["shared", "auto"] : ["dedicated", "own"];
+    const [kind, value] = scenario[key] === "own" ? (["shared", "auto"] as const) : (["dedicated", "own"] as const);
     return {id: `${kind}-${key}`, tradeOffId: kind, changes: {[key]: value}};
   });
 
@@ -234,7 +238,7 @@ function listNodeOptions(plan: Plan, catalog: Catalog): SavingOption[] {
       managementTopology: "single-node"
     }),
     ...offerIf(!hasWorkers && scenario.etcdMembers === "auto", "five-members", {etcdMembers: 5}),
-    ...(morePods ? [{id: "pod-limit", changes: morePods}] : []),
+    ...offerIf(morePods, "pod-limit", {...morePods}),
     ...pools
   ];
 }

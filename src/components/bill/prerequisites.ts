@@ -1,0 +1,65 @@
+// Renders what a plan requires besides its nodes, such as Prism Central and a backup location.
+
+import {groups, sum} from "d3-array";
+import {listPrerequisites} from "../../lib/analyses/bom/prerequisites.js";
+import {describeVmManagerSize} from "../../lib/analyses/bom/vm-managers.js";
+import {formatList, formatNumber} from "../../lib/common/text/format.js";
+import {canPriceVmManagers, pricesVmManagers} from "../../lib/inputs/scenario/vm-managers.js";
+import type {Plan} from "../../lib/model/plan/plan.js";
+import {createSegmentedControl, el} from "../dom.js";
+import {changeScenario} from "../page-scenario.js";
+import {renderExplainableNumber, renderTable} from "../table.js";
+
+const labels = {excluded: "Not priced", included: "Add to cost"} as const;
+
+export function renderPrerequisites(plan: Plan): HTMLElement {
+  const {scenario, vmManagers = []} = plan;
+  const managers = groups(vmManagers, describeVmManagerSize).map(([size, same], index) => {
+    const first = same[0] as (typeof same)[number];
+    const limit = renderExplainableNumber(
+      first.capacity,
+      `vmManagers.${vmManagers.indexOf(first)}.capacity`,
+      formatNumber
+    );
+    const regions = groups(same, ({region}) => region).map(
+      ([region, local]) => `${sum(local, ({instances}) => instances)} in ${region}`
+    );
+    return {
+      Prerequisite: first.name,
+      Quantity: sum(same, ({instances}) => instances),
+      Details: el(
+        "span",
+        "",
+        `${size}, for up to `,
+        limit,
+        " VMs each",
+        scenario.regions.length > 1 && `: ${formatList(regions)}`
+      ),
+      Cost:
+        index === 0 && canPriceVmManagers(scenario)
+          ? createPricingControl(first.name, plan)
+          : pricesVmManagers(scenario)
+            ? "Included"
+            : "Not priced"
+    };
+  });
+
+  const others = listPrerequisites(plan)
+    .filter(({name}) => name !== vmManagers[0]?.name)
+    .map(({name, managementClusters}) => ({
+      Prerequisite: name,
+      Quantity: managementClusters.length,
+      Details: "One per management cluster",
+      Cost: "Not priced"
+    }));
+  return renderTable("Prerequisites", [...managers, ...others]);
+}
+
+function createPricingControl(name: string, {scenario}: Plan): HTMLElement {
+  return createSegmentedControl(
+    `${name} cost`,
+    labels,
+    scenario.includeVmManagers ? "included" : "excluded",
+    (choice) => changeScenario({includeVmManagers: choice === "included" || undefined})
+  );
+}

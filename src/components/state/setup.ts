@@ -1,0 +1,33 @@
+// Tells setup from a what-if. Region names and existing hardware are facts, so they also apply to the baseline.
+
+import {type FieldKey, type ScenarioInput, scenarioFields} from "../../lib/inputs/scenario/fields.js";
+import type {ScenarioChanges} from "../../lib/inputs/scenario/forms/form.js";
+
+const isSame = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b);
+const listNames = ({regions = scenarioFields.regions.default}: ScenarioInput) => regions.map(({name}) => name);
+
+/** Returns the baseline's share of an edit from `before` to `after`, or `undefined` if the edit is a what-if. */
+export function findSetupChanges(
+  before: ScenarioInput,
+  after: ScenarioInput,
+  baseline: ScenarioInput
+): ScenarioChanges | undefined {
+  const changed = (Object.keys({...before, ...after}) as FieldKey[]).filter(
+    (key) => before[key] !== after[key] && !isSame(before[key], after[key])
+  );
+  const oldNames = listNames(before);
+  const names = listNames(after);
+  const isRenamed =
+    names.length === oldNames.length &&
+    names.some((name) => !oldNames.includes(name)) &&
+    isSame(oldNames, listNames(baseline));
+  if (!isRenamed && !changed.includes("ownNodes") && !changed.includes("ownHosts")) return undefined;
+
+  // Settings that name a region change with it. Those that a what-if has already changed stay as they are.
+  const shared = changed.filter((key) => isSame(before[key], baseline[key]));
+  const {regions = scenarioFields.regions.default} = baseline;
+  return {
+    ...Object.fromEntries(shared.map((key) => [key, after[key]])),
+    ...(isRenamed && {regions: regions.map((region, index) => ({...region, name: names[index] ?? region.name}))})
+  };
+}
