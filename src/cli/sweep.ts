@@ -110,7 +110,7 @@ function parseJobSettings({
 
   if (!image || /\s/.test(image))
     throw new Error(
-      `--image must be a container image that contains Headroom, such as registry.example.com/headroom:0.5.0, got ${JSON.stringify(image) ?? "none"}`
+      `--image must be a container image that contains Headroom, such as registry.example.com/headroom:0.6.0, got ${JSON.stringify(image) ?? "none"}`
     );
   if (SUBDOMAIN.test(claim)) return {shards, parallelism: pods, image, claim};
   return throwInvalidValue(

@@ -52,7 +52,7 @@ export function renderPrerequisites(plan: Plan): HTMLElement {
       Details: "One per management cluster",
       Cost: "Not priced"
     }));
-  return renderTable("Prerequisites", [...managers, ...others]);
+  return renderTable("Prerequisites", [...managers, ...others], {hideCaption: true});
 }
 
 function createPricingControl(name: string, {scenario}: Plan): HTMLElement {

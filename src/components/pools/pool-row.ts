@@ -120,7 +120,9 @@ function renderUtilization(row: PoolRow, key: CpuOrMemoryKey, {view, simulation}
     key === "vcpu" ? " vCPU" : " GiB",
     isUncertain &&
       dimWhenStale(
-        el("span", "", `, P90 ${p90 > nodeSize ? describeNeed(row, simulation?.value) : formatToAboutThreeDigits(p90)}`)
+        p90 > nodeSize
+          ? el("span", "needs", `P90 ${describeNeed(row, simulation?.value)}`)
+          : el("span", "", `, P90 ${formatToAboutThreeDigits(p90)}`)
       )
   );
   return [bar, el("span", "pool-usage", `${formatPercent(used / nodeSize)}: `, amounts)];

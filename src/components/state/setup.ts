@@ -21,7 +21,7 @@ export function findSetupChanges(
     names.length === oldNames.length &&
     names.some((name) => !oldNames.includes(name)) &&
     isSame(oldNames, listNames(baseline));
-  if (!isRenamed && !changed.includes("ownNodes") && !changed.includes("ownHosts")) return undefined;
+  if (!isRenamed && !changed.some((key) => ["owned", "ownNodes", "ownHosts"].includes(key))) return undefined;
 
   // Settings that name a region change with it. Those that a what-if has already changed stay as they are.
   const shared = changed.filter((key) => isSame(before[key], baseline[key]));

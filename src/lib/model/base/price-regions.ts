@@ -35,6 +35,8 @@ export interface FleetToPriceRegionMapping {
   /** The location of the price book region, such as Dublin. */
   readonly place: string;
   readonly origin: PriceRegionOrigin;
+  /** The cloud region to deploy in, if it borrows the prices of `priceRegion`. */
+  readonly cloudRegion?: string;
 }
 
 const EARTH_RADIUS_KM = 6_371;
@@ -76,8 +78,8 @@ export function findPriceRegionMapping(
  * Returns the cloud region to deploy in, which is normally the region whose prices are used. If the user's region
  * borrows its nearest neighbor's prices, the result is still the user's region.
  */
-export function getCloudRegionToDeployIn({region, priceRegion, origin}: FleetToPriceRegionMapping): string {
-  return origin === "nearest" ? region : priceRegion;
+export function getCloudRegionToDeployIn({cloudRegion, priceRegion}: FleetToPriceRegionMapping): string {
+  return cloudRegion ?? priceRegion;
 }
 
 function findPlace(
@@ -98,9 +100,13 @@ function findPlace(
   if (own && match !== "similar") return at(own, priceRegion === undefined ? "name" : "set");
 
   const nearest = own ?? findNearestByCoordinates(location, book.regions);
+  const isOwnCloud = location.id.startsWith(`${book.id}/`);
   // A place in another cloud, such as "westeurope" on AWS, only says roughly where to deploy.
-  const isArea = priceRegion === undefined && !/\d/.test(name) && !location.id.startsWith(`${book.id}/`);
-  return at(nearest, isArea ? "name" : "nearest");
+  const isArea = priceRegion === undefined && !/\d/.test(name) && !isOwnCloud;
+  if (isArea) return at(nearest, "name");
+
+  const place = at(nearest, "nearest");
+  return place && {...place, cloudRegion: isOwnCloud && match !== "similar" ? location.region : (priceRegion ?? name)};
 }
 
 type Place = Pick<PriceRegionRow, "latitude" | "longitude">;

@@ -91,7 +91,7 @@ const regionsForm: SettingFormDefinition = {
       },
       {
         name: "percent",
-        label: hasSeveral && hasPrices ? "Share" : "Share (%)",
+        label: "Share (%)",
         placeholder: toRegionFormRows(scenario.regions)[index]?.percent ?? ""
       },
       hasSeveral && {name: "provider", label: "Provider", control: "select", options: providerOptions, width: 1.8},
