@@ -427,7 +427,7 @@ export function listPurchaseNotes({kind, owned, quantity, forGrowth, monthly, in
       : `${formatNumber(quantity - forGrowth)}${owned ? " more" : ""} required today, ${formatNumber(forGrowth)} for growth`;
   return [
     includedWith && `Included with ${includedWith}`,
-    forGrowth > 0 && (monthly ? `${parts} (charged once in use)` : parts),
+    forGrowth > 0 && (monthly ? `${parts} (the cost is for today's quantity)` : parts),
     owned > 0 && monthly > 0 && "The monthly cost includes the licenses that you have",
     kind === "workload-license" && "Not part of the management plane's cost"
   ].flatMap((note) => note || []);
