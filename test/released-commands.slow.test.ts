@@ -26,7 +26,8 @@ afterAll(() => rmSync(cwd, {recursive: true}));
 describe.each([
   ["7e9a9775", "7"],
   ["07c93df5", "0.3.0"],
-  ["e51d69b3", "0.4.0"]
+  ["e51d69b3", "0.4.0"],
+  ["b55f0a825", "0.5.0"]
 ])("commands from the documentation of commit %s", (_, recording) => {
   for (const {command, status, fields, columns} of readRecording(recording))
     test(`keep their exit status, fields and columns: ${command}`, () => {

@@ -157,7 +157,7 @@ function withEarlierMeaning(settings: ScenarioInput): Record<string, unknown> {
   };
 }
 
-describe.each(["0.3.0", "0.4.0"])("links and scenario files from release %s", (release) => {
+describe.each(["0.3.0", "0.4.0", "0.5.0"])("links and scenario files from release %s", (release) => {
   // The first line has the settings that all of the scenarios share.
   const lines = readFileSync(`test/released/files/${release}.jsonl`, "utf8").trim().split("\n");
   const shared: ScenarioInput = JSON.parse(lines[0] ?? "");
@@ -167,7 +167,8 @@ describe.each(["0.3.0", "0.4.0"])("links and scenario files from release %s", (r
     expect(scenarios.length).toBeGreaterThan(20);
     for (const {link, file = "", settings} of scenarios) {
       const {input} = link ? parseScenarioQuery(link, catalog) : parseScenarioFile(file, catalog);
-      const expected = omitUnused(withEarlierMeaning({...shared, ...settings}));
+      const stored = {...shared, ...settings};
+      const expected = omitUnused(release < "0.5.0" ? withEarlierMeaning(stored) : stored);
       expect(completeScenario(input, catalog), link ?? file).toMatchObject(expected);
     }
   });

@@ -8,7 +8,7 @@ import {toPlanV2} from "../lib/analyses/explain/released-plan.js";
 import {buildExportedGrowthForecast} from "../lib/analyses/growth/exported-forecast.js";
 import {forecastGrowth} from "../lib/analyses/growth/forecast.js";
 import {findExtraHostPurchase} from "../lib/analyses/growth/money.js";
-import {getFirstOrder} from "../lib/analyses/growth/orders/schedule.js";
+import {getFirstOrder} from "../lib/analyses/growth/orders/pending.js";
 import {forecastGrowthWithP90Budget} from "../lib/analyses/risk/budget.js";
 import {listSimulationOutcomes} from "../lib/analyses/risk/outcomes.js";
 import {listUncertainModelParameters} from "../lib/analyses/risk/parameters.js";

@@ -25,6 +25,8 @@ import {formatCount, formatNumber} from "../lib/common/text/format.js";
 import {getOwnedHardware} from "../lib/inputs/scenario/approval.js";
 import {GLOBAL_REGION} from "../lib/inputs/scenario/parse.js";
 import {hasExistingHostInventory} from "../lib/model/cost/existing-hosts.js";
+import {listOwnedServers} from "../lib/model/cost/owned-servers.js";
+import {hasOwnedPools} from "../lib/model/plan/existing-design.js";
 import {describeServersToOrder} from "../lib/notices/headline.js";
 import {renderDeltaFromBaseline, renderMoneyDeltaFromBaseline} from "./delta.js";
 import {createButton, dimElementWhenStale, type ElementChild, el, type UpdatablePageSection} from "./dom.js";
@@ -41,7 +43,7 @@ export interface CurrentAndBaselinePlans {
   readonly baseline: PlanRenderContext;
   readonly forecast?: BackgroundCalculationResult<OverviewPageGrowthForecast> | undefined;
   readonly baselineForecast?: BackgroundCalculationResult<OverviewPageGrowthForecast> | undefined;
-  /** The text beside the BOM's total, such as "First order". Defaults to "Required today" or "First order". */
+  /** The text beside the BOM's total, such as "First order". */
   readonly totalNote?: string;
 }
 
@@ -232,7 +234,7 @@ export function renderBomTable(view: CurrentAndBaselinePlans, by: BomGrouping): 
     costs.map(heading)
   );
   const totalLabel = el("th", {scope: "row"}, "Total");
-  const note = view.totalNote ?? (isFirstOrder ? "First order" : "Required today");
+  const note = view.totalNote ?? (isFirstOrder ? "Today; upfront for the first order" : nameBomScope(live));
   const totalNote = el("td", {class: "optional", colspan: by === "line" && "2"}, note);
   const totalRow = el("tr", "", totalLabel, totalNote, renderFigures(total, totalBefore, "", createEmptyCells(2)));
   const reserve = forecast && renderReserveRow(forecast.value, head.cells.length);
@@ -348,3 +350,12 @@ export function renderBomFootnote({plan, catalog}: PlanRenderContext, notes: Ele
     notes
   );
 }
+
+/** Returns whether the upfront cost is unknown, because only the forecast subtracts what the user has. */
+export const awaitsUpfront = ({plan: {scenario}}: PlanRenderContext, forecast: object | undefined): boolean =>
+  !forecast &&
+  (Boolean(getOwnedHardware(scenario)) || hasExistingHostInventory(scenario) || listOwnedServers(scenario).length > 0);
+
+/** Names the BOM's hardware. Running and approved nodes can be more than today's fleet requires. */
+export const nameBomScope = ({plan}: PlanRenderContext): string =>
+  getOwnedHardware(plan.scenario) || hasOwnedPools(plan) ? "In the plan today" : "Required today";

@@ -1,6 +1,7 @@
 // Renders the controls above the BOM that choose the on-premises hardware.
 
 import type {Scenario} from "../lib/inputs/scenario/fields.js";
+import {switchToBareMetal} from "../lib/model/cost/licenses.js";
 import {createSegmentedControl, el} from "./dom.js";
 import {getSiteRootUrl} from "./explain.js";
 import {changeScenario} from "./page-scenario.js";
@@ -10,7 +11,9 @@ const hardwareLabels = {existing: "Existing hosts", new: "New servers", "bare-me
 /**
  * Renders the input that selects the on-premises hardware. The element is empty for a cloud plan.
  */
-export function renderOnPremisesHardwareInputs({priceBook, hosts, bareMetal}: Scenario): HTMLElement {
+export function renderOnPremisesHardwareInputs(scenario: Scenario): HTMLElement {
+  const {priceBook, hosts, bareMetal} = scenario;
+  const toBareMetal = bareMetal ? {} : switchToBareMetal(scenario);
   if (priceBook !== "onprem") return el("div", "");
 
   const selected = hosts === "new" && bareMetal ? "bare-metal" : hosts;
@@ -18,7 +21,10 @@ export function renderOnPremisesHardwareInputs({priceBook, hosts, bareMetal}: Sc
     changeScenario(
       choice === "existing"
         ? {hosts: "existing", bareMetal: undefined, server: undefined, serverCount: undefined, serverSize: undefined}
-        : {hosts: "new", bareMetal: choice === "bare-metal" || undefined}
+        : {hosts: "new", ...(choice === "bare-metal" ? toBareMetal : {bareMetal: undefined})},
+      choice === "bare-metal" && toBareMetal.prices
+        ? "Switched to bare metal, and removed the hypervisor license price."
+        : ""
     )
   );
 

@@ -18,9 +18,6 @@ const plans = {
   "Kamaji on OpenStack": "clusters=500&provider=openstack&hostedControlPlanes=kamaji"
 };
 
-const bomCostNames = ["Upfront (CapEx)", "Monthly (OpEx)", "Amortized monthly"];
-const costNames = [...bomCostNames, "3-year TCO", "P90 budget"];
-
 /** Returns the amount that directly follows each name in a text. */
 function readAmounts(text: string, names: readonly string[]): number[] {
   return names.map((name) => {
@@ -56,13 +53,15 @@ describe.each(Object.entries(plans))("the figures for %s", (_, query) => {
       return Math.round(sum(rows, (row) => Number(row[column])));
     };
     const hardware = ["Quantity", "Total vCPU", "Total RAM", "Total disk"].map(sumColumn);
-    expect(["Upfront", "Monthly", "Amortized"].map(sumColumn)).toEqual(readAmounts(report, bomCostNames));
 
-    // The Overview omits the amortized cost if it equals the monthly cost.
+    // The amortized cost is omitted if it equals the monthly cost.
     const isAmortized = sumColumn("Amortized") !== sumColumn("Monthly");
-    const overviewNames = costNames.filter((name) => isAmortized || name !== "Amortized monthly");
+    const bomCostNames = ["Upfront (CapEx)", "Monthly (OpEx)", ...(isAmortized ? ["Amortized monthly"] : [])];
+    const costNames = [...bomCostNames, "3-year TCO", "P90 budget"];
+    expect(bomCostNames.map((name) => sumColumn(name.split(" ")[0] ?? ""))).toEqual(readAmounts(report, bomCostNames));
+
     const pages = [
-      {path: "", selector: ".key-figures", names: overviewNames, hasBom: true, hasExport: true},
+      {path: "", selector: ".key-figures", names: costNames, hasBom: true, hasExport: true},
       {path: "pages/bill", selector: ".lead", names: bomCostNames, hasBom: true, hasExport: true},
       {path: "pages/cost", selector: ".key-figures", names: costNames},
       {path: "pages/memo", selector: ".key-figures", names: costNames, hasBom: true}

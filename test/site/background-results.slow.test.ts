@@ -89,7 +89,7 @@ describe("printing", () => {
 
 describe("following a link to another page", () => {
   test("keeps the results for the changed scenario and its baseline", async () => {
-    const {page, problems} = await visit("?clusters=60", laptop);
+    const {page, problems} = await visit("?clusters=70", laptop);
     await waitForCurrentResults(page);
     await changeFleet(page, 90);
     const figures = await page.locator(".key-figures").textContent();

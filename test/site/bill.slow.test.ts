@@ -46,7 +46,7 @@ describe("BOM page downloads", () => {
     const {page} = await visit(`pages/bill${query}`);
     const csv = await formatDetailedBom(query);
     const rows = csvParse(csv.slice(1));
-    const shown = await tableRows(page.locator("#lines table"));
+    const shown = (await tableRows(page.locator("#lines table"))).filter(({Tier}) => !Tier?.includes("for growth"));
 
     expect(csv.startsWith("\ufeff")).toBe(true);
     expect(csv.replaceAll("\r\n", "")).not.toContain("\n");
@@ -171,11 +171,11 @@ describe("BOM page downloads", () => {
       .getByText(/workload clusters/)
       .waitFor();
 
-    // 4,250 workers with 4 cores each, at $120 per year
+    // 4,250 workers with 8 vCPU each, at $120 per year
     await price.fill("120");
     await price.press("Enter");
-    await page.locator(".lead").getByText("Excludes $170,000/month in workload cluster licenses").waitFor();
-    await page.locator("#servers").getByText("$170,000/month").waitFor();
+    await page.locator(".lead").getByText("Excludes $340,000/month in workload cluster licenses").waitFor();
+    await page.locator("#servers").getByText("$340,000/month").waitFor();
     expect(problems).toEqual([]);
   });
 

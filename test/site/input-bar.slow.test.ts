@@ -22,9 +22,9 @@ describe("the input bar", () => {
     const monthly = figure(page, "Monthly (OpEx)").locator(".number");
     const before = await monthly.textContent();
     expect(await page.locator(".zones").first().locator("span").allTextContents()).toEqual([
-      "2",
-      expect.stringMatching(/^3 \w+ clusters$/),
-      "6"
+      expect.stringMatching(/^2?$/),
+      "3",
+      "6 management clusters"
     ]);
 
     // The thumb is a third of the way from 900 to 3,600 clusters. Each heading is recorded with the state of the TCO.

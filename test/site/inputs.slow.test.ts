@@ -212,3 +212,19 @@ describe("import preview", () => {
     expect(problems).toEqual([]);
   });
 });
+
+test("naming a region is setup, also during a what-if and after Undo", async () => {
+  const {page, problems} = await visit("?clusters=70&regions=us,eu");
+  const readChanges = () => page.locator(".what-if").textContent();
+  await enter(page, "Workload clusters", "80");
+  await openDrawer(page);
+  await page.getByLabel("Region 1: Name").fill("dc1");
+  await page.keyboard.press("Enter");
+  await inAddress(page).toMatchObject({regions: "dc1,eu"});
+  expect(await readChanges()).toMatch(/^What-if \+10 clusters(; \+200 machines)?$/);
+
+  await page.locator(".baseline-strip").getByRole("button", {name: "Undo"}).click();
+  await inAddress(page).toMatchObject({regions: "us,eu"});
+  expect(await readChanges()).not.toContain("Regions");
+  expect(problems).toEqual([]);
+});

@@ -21,7 +21,8 @@ describe("the Limits page", () => {
 
     await goTo(page, "Orders");
     await waitForCurrentResults(page);
-    expect(await page.getByRole("row", {name: /^Needed by/}).textContent()).toContain("Sep 2041");
+    // The second purchase period contains that month.
+    expect(await page.locator("#purchases thead").first().textContent()).toMatch(/2041.*Order by Oct 2040/);
 
     await page.getByRole("button", {name: "Monthly", exact: true}).click();
     const months = page.locator("#forecast tbody tr");

@@ -3,7 +3,7 @@ import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
 import {downloadText, enter, goTo, openDrawer, readHeadline, settingsInAddress, visit} from "./browser.js";
 import {reload} from "./page-load.js";
-import {waitForCurrentResults} from "./rendering.js";
+import {revealSection, waitForCurrentResults} from "./rendering.js";
 import {findAxeViolations} from "./violations.js";
 
 const button = (page: Page, name: string) => page.getByRole("button", {name, exact: true});
@@ -97,8 +97,9 @@ describe("the Orders page", () => {
     expect(problems).toEqual([]);
   });
 
-  test("shows a plan that was approved on Layouts", async () => {
-    const {page, problems} = await visit("pages/layouts?clusters=60&hosts=new", {folded: true});
+  test("shows a plan that was approved on the Overview", async () => {
+    const {page, problems} = await visit("?clusters=60&hosts=new", {folded: true});
+    await revealSection(page, "layouts");
     await button(page, "Mark as approved").click();
     await page.getByRole("link", {name: /^Approved on /}).click();
     await headline(page).toMatch(/^\d+ servers approved .* The plan was approved on /);

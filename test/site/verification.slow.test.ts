@@ -74,7 +74,8 @@ describe("the Health check page", () => {
     for (const path of ["", "pages/limits"]) {
       await open(page, address.replace("pages/verification", path));
       if (!path) await revealSection(page, "details");
-      for (const capacity of healthCheckTexts)
+      // The Overview does not search for distant limits.
+      for (const capacity of path ? healthCheckTexts : healthCheckTexts.slice(0, 1))
         await expect.poll(() => page.locator("#observablehq-main").textContent(), {message: path}).toContain(capacity);
     }
     expect(problems).toEqual([]);

@@ -28,11 +28,14 @@ export function renderBomHeading(shown: DisplayedBom, today: PurchaseTableState)
   if (nextOrder) return nextOrder;
   if (!live.plan.cost?.hosts.length) return dimIfGrowthBomIsStale(el("span", "", describeTotals(shown)), shown);
 
+  // Only the forecast knows how many servers growth adds.
+  if (!forecast) return el("span", "", describeTotals(shown));
+
   const purchases = listDisplayedPurchases(today);
   const servers = sum(purchases, ({kind, quantity}) => (kind === "server" ? quantity : 0));
   const usd = sum(purchases, ({upfront}) => upfront);
   const text = `Buy ${formatCount(servers, "servers")} for ${formatUsdInCurrency(usd, live.currency)}`;
-  return dimElementWhenStale(el("span", "", text), forecast?.input === live.input);
+  return dimElementWhenStale(el("span", "", text), forecast.input === live.input);
 }
 
 function describeTotals({view, label}: DisplayedBom): string {

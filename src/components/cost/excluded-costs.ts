@@ -4,6 +4,8 @@ import {sort} from "d3-array";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {formatMessage} from "../../lib/inputs/catalog/messages.js";
 import {licenseUnits, oneTimeCostItems, recurringCostItems} from "../../lib/inputs/scenario/price-fields.js";
+import {usesBareMetalNodes} from "../../lib/inputs/scenario/scenario.js";
+import {HYPERVISOR_LICENSE_PRICE_ID} from "../../lib/model/cost/licenses.js";
 import {createCostOrQuotaOverrideInput} from "../amount-input.js";
 import {el} from "../dom.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
@@ -13,6 +15,18 @@ const recurringIds: readonly string[] = recurringCostItems;
 const oneTimeIds: readonly string[] = oneTimeCostItems;
 
 export function createExcludedCostsForm({input, plan, catalog, currency}: PlanRenderContext): HTMLElement {
+  const hypervisor = plan.scenario.priceBook === "onprem" &&
+    !usesBareMetalNodes(plan.scenario) && {
+      Item: "Hypervisor license per physical core",
+      "Unit price (USD/year)": createCostOrQuotaOverrideInput(
+        input,
+        "prices",
+        HYPERVISOR_LICENSE_PRICE_ID,
+        "Hypervisor license per physical core (USD/year)",
+        {unit: "USD/year"}
+      )
+    };
+
   const createAmountInput = (id: string, item: string) => {
     if (oneTimeIds.includes(id))
       return createCostOrQuotaOverrideInput(input, "oneTimeCosts", id, `${item} (one-time cost in USD)`, {
@@ -48,7 +62,14 @@ export function createExcludedCostsForm({input, plan, catalog, currency}: PlanRe
       "",
       renderTable("Excluded costs: enter an amount to include it", excluded, {initialRows: excluded.length})
     ),
-    el("div", "", renderTable("Platform licenses: enter a price for your vendor's billing unit", licenses))
+    el(
+      "div",
+      "",
+      renderTable(
+        "Hypervisor and platform licenses: enter a price for your vendor's billing unit",
+        hypervisor ? [hypervisor, ...licenses] : licenses
+      )
+    )
   );
 }
 

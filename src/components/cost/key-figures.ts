@@ -11,7 +11,7 @@ import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatTcoLabel, getHostingTermMonths, sumOneTimeCosts} from "../../lib/model/cost/cost.js";
 import {getPurchasedServerCount} from "../../lib/model/plan/plan.js";
 import {describeOnPremisesCharges} from "../../lib/notices/headline.js";
-import {mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
+import {awaitsUpfront, mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
 import {renderMoneyDeltaFromBaseline} from "../delta.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {renderLicenseNote} from "../license-note.js";
@@ -38,11 +38,13 @@ export function renderCostKeyFigures(
 
   // No single plan explains an upfront payment that includes servers for growth.
   const added = mayPrepurchaseHardwareForGrowth(live) ? forecast?.value?.addedPurchase : undefined;
-  const upfront = keyFigure(
-    "Upfront (CapEx)",
-    amount("upfront", added ? undefined : "cost.upfront.plan"),
-    added?.paid?.remainder ?? describeUpfront(live, added?.name)
-  );
+  const upfront = awaitsUpfront(live, forecast)
+    ? keyFigure("Upfront (CapEx)", "…", "")
+    : keyFigure(
+        "Upfront (CapEx)",
+        amount("upfront", added ? undefined : "cost.upfront.plan"),
+        added?.paid?.remainder ?? describeUpfront(live, added?.name)
+      );
 
   return el(
     "dl",

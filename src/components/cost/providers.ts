@@ -123,7 +123,7 @@ function describeAssumptions({plan: {scenario}, currency, value}: ProviderCompar
       const amount = formatUsdInCurrency(residualValue, currency);
       return book === "onprem"
         ? `${tco} includes the full server price, of which ${amount} is undepreciated at the end of the period.`
-        : `${tco} includes ${amount} prepaid for usage after the planning horizon.`;
+        : `${tco} includes ${amount} committed to usage after the planning horizon.`;
     });
   const notes = [
     "All rows assume this plan's fleet and growth, and exclude the cost of migrating. On-premises costs include hardware, but not its networking.",

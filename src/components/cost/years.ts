@@ -82,7 +82,7 @@ function describeForecast(
   const residual = formatUsdInCurrency(residualValue, currency);
   const residualNote = money.isOnHosts
     ? `The TCO includes the full server price, of which ${residual} is still undepreciated in ${until}.`
-    : `The TCO includes ${residual} prepaid for usage after ${until}.`;
+    : `The TCO includes ${residual} committed to usage after ${until}.`;
   const payments = formatCurrencyAmount(costs.tco.total - costs.depreciation.total - costs.owed.total, currency);
   const notes = [
     money.lastMonth !== money.eachMonth &&

@@ -11,7 +11,12 @@ import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {describeOnPremisesCharges} from "../../lib/notices/headline.js";
 import {describeWorkloadLicenses} from "../../lib/notices/workload-licenses.js";
-import {buildCurrentAndBaselineBoms, mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
+import {
+  awaitsUpfront,
+  buildCurrentAndBaselineBoms,
+  mayPrepurchaseHardwareForGrowth,
+  nameBomScope
+} from "../bom-table.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {renderLicenseNote} from "../license-note.js";
 import {isCurrentScenario} from "../page-scenario.js";
@@ -59,7 +64,7 @@ export function renderMemoKeyFigures(
   const formatUsd = (usd: number | undefined) => (usd === undefined ? "…" : formatUsdInCurrency(usd, currency));
 
   const required = keyFigure(
-    "Required today",
+    nameBomScope(live),
     [renderExplainableNumber(total.vcpu, "bought.totals.vcpu.plan"), " vCPU"],
     `${formatMachineCount(lines)}, ${formatNumber(total.memoryGiB)} GiB RAM`
   );
@@ -68,13 +73,15 @@ export function renderMemoKeyFigures(
     ? keyFigure("First order", reserved, `${reservedDetails.join(", ")} (covers growth to ${reserve.until})`.trim())
     : keyFigure("First order", forecast ? "No extra capacity" : "…", "Same as required today");
 
-  const upfront = keyFigure(
-    "Upfront (CapEx)",
-    addedPurchase || !total.upfront
-      ? formatAmount(total.upfront)
-      : renderExplainableNumber(total.upfront, "cost.upfront.plan", formatAmount),
-    addedPurchase?.paid?.remainder ?? (total.upfront ? "Paid before go-live" : "No purchase or prepayment")
-  );
+  const upfront = awaitsUpfront(live, forecast)
+    ? keyFigure("Upfront (CapEx)", "…", "")
+    : keyFigure(
+        "Upfront (CapEx)",
+        addedPurchase || !total.upfront
+          ? formatAmount(total.upfront)
+          : renderExplainableNumber(total.upfront, "cost.upfront.plan", formatAmount),
+        addedPurchase?.paid?.remainder ?? (total.upfront ? "Paid before go-live" : "No purchase or prepayment")
+      );
   const monthlyNote = plan.scenario.priceBook === "onprem" ? describeOnPremisesCharges(plan) : "Cloud charges";
   return el(
     "dl",
@@ -98,7 +105,7 @@ export function renderMemoKeyFigures(
       keyFigure(
         money ? formatTcoLabel(money.months) : "TCO",
         formatUsd(money?.tco),
-        money && [`Includes growth to ${formatForecastDate(money.until)}. `, renderLicenseNote(plan)]
+        money && [`Through ${formatForecastDate(money.until)}. `, renderLicenseNote(plan)]
       ),
       isForecastCurrent
     ),

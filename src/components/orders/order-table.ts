@@ -220,7 +220,9 @@ function renderCosts({opening, periods, money, approved}: OrdersForecast, curren
       ),
     renderMonthly("Monthly (OpEx)", "monthly"),
     renderMonthly("Metered part", "metered", "Storage and traffic, on average", "part"),
-    renderMonthly("Depreciation per month", "depreciation", approved?.upfront ? "Includes the approved order" : ""),
+    money?.earlierPurchases
+      ? renderMonthly("What you have or approved", "depreciation", "Its remaining value, per month of the forecast")
+      : renderMonthly("Depreciation per month", "depreciation"),
     renderRow("Months", "", ["", ...periods.map(({months}) => String(months))]),
     renderRow("Cost of the period", scope, ["", ...costs.map((cost) => formatCurrencyAmount(cost, currency))], "total")
   ];

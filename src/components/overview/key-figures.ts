@@ -13,9 +13,11 @@ import {getPurchasedServerCount, type Plan} from "../../lib/model/plan/plan.js";
 import {describeOnPremisesCharges} from "../../lib/notices/headline.js";
 import {describeWorkloadLicenses} from "../../lib/notices/workload-licenses.js";
 import {
+  awaitsUpfront,
   buildCurrentAndBaselineBoms,
   type CurrentAndBaselinePlans,
-  mayPrepurchaseHardwareForGrowth
+  mayPrepurchaseHardwareForGrowth,
+  nameBomScope
 } from "../bom-table.js";
 import {renderDeltaFromBaseline, renderDeltaLoadingPlaceholder, renderMoneyDeltaFromBaseline} from "../delta.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
@@ -57,7 +59,7 @@ export function renderOverviewKeyFigures(
     renderFirstOrder(ordered?.managementClusters, count, String)
   );
   const compute = renderFigure(
-    "Compute required today",
+    `Compute ${nameBomScope(live).toLowerCase()}`,
     [
       renderExplainableNumber(total.vcpu, "bought.totals.vcpu.plan"),
       unit("vCPU"),
@@ -71,14 +73,16 @@ export function renderOverviewKeyFigures(
   const upfrontValue =
     added || !total.upfront ? money(total.upfront) : renderExplainableNumber(total.upfront, "cost.upfront.plan", money);
   const upfrontDelta = () => renderMoneyDeltaFromBaseline(total.upfront, totalBefore.upfront, currency);
-  const upfront = renderFigure(
-    "Upfront (CapEx)",
-    [
-      upfrontValue,
-      mayPrepurchaseHardwareForGrowth(baseline) ? renderForecastDelta(view, upfrontDelta) : upfrontDelta()
-    ],
-    added?.paid?.remainder ?? describeUpfront(plan, added?.name)
-  );
+  const upfront = awaitsUpfront(live, forecast)
+    ? renderFigure("Upfront (CapEx)", "…")
+    : renderFigure(
+        "Upfront (CapEx)",
+        [
+          upfrontValue,
+          mayPrepurchaseHardwareForGrowth(baseline) ? renderForecastDelta(view, upfrontDelta) : upfrontDelta()
+        ],
+        added?.paid?.remainder ?? describeUpfront(plan, added?.name)
+      );
   const monthly = renderFigure(
     "Monthly (OpEx)",
     [
@@ -216,7 +220,7 @@ function renderTcoFigure(
   const depreciation = computeDepreciationInWholeUsd(money);
   const includes = depreciation
     ? `Includes ${formatUsdInCurrency(depreciation, currency)} in depreciation`
-    : "Includes growth";
+    : `Through ${formatShortMonth(money.until)}`;
   const p90 = `P90 budget: ${budget?.value === undefined ? "…" : formatUsdInCurrency(budget.value, currency)}`;
   return renderFigure(
     formatTcoLabel(money.months),

@@ -31,9 +31,9 @@ export function ask<Name extends QueryName>(
 ): Promise<QueryResult<Name>> {
   const {args = [], channel = "", worker = queries[name].worker} = options;
   const message = {name, args, ...buildQueryContext(input, worker === "simulation" ? readUncertaintyParameters() : "")};
-  return workers[worker].request(name + channel, message, Object.keys(queries).indexOf(name)) as Promise<
-    QueryResult<Name>
-  >;
+  // The plan on screen comes before its baseline.
+  const rank = Object.keys(queries).indexOf(name) + (channel === "baseline" ? 0.5 : 0);
+  return workers[worker].request(name + channel, message, rank) as Promise<QueryResult<Name>>;
 }
 
 /** Stops the searches for an outdated scenario, so that they do not compete with a slider for the CPU. */

@@ -37,7 +37,7 @@ export function formatBomAsCsv({lines, currency, scope, overrides}: Bom, purchas
         id === PREPURCHASED_HARDWARE_BOM_LINE_ID
           ? "For growth"
           : id === ALREADY_PAID_BOM_LINE_ID
-            ? "Already paid"
+            ? "Owned or approved"
             : scope,
       ...columns,
       Tier: (row) => (row.purchase && isHardwarePurchase(row.purchase) ? "Servers" : columns.Tier?.(row)),
@@ -68,7 +68,8 @@ export function buildCostNoteColumn(purchases: readonly Purchase[]): ColumnDefin
   const buysServers = purchases.some(isHardwarePurchase);
   const describe = ({purchase, id, runsOn, upfront, objectTB}: BomCsvRow) => {
     if (purchase) return [...describePurchaseCost(purchase), ...listPurchaseNotes(purchase)].join(". ");
-    if (id === ALREADY_PAID_BOM_LINE_ID) return "The part of the upfront cost above that is for what you already have";
+    if (id === ALREADY_PAID_BOM_LINE_ID)
+      return "The part of the upfront cost above that is for what you already have or approved";
     if (!buysServers) return "";
     if (id === PREPURCHASED_HARDWARE_BOM_LINE_ID) return "Included in the Order columns above. Do not order separately";
 
@@ -113,7 +114,10 @@ export function buildExistingColumn(
 ): ColumnDefinitions<BomCsvRow> {
   if (!lines.some(({existing}) => existing) && !purchases.some(({owned}) => owned)) return {};
   return {
-    "Existing quantity": ({purchase, quantity, existing}) => purchase?.owned ?? (quantity ? existing : undefined)
+    "Existing quantity": ({purchase, quantity, existing}) => purchase?.owned ?? (quantity ? existing : undefined),
+    ...(purchases.some(({approved}) => approved) && {
+      "Approved quantity": ({purchase}: BomCsvRow) => purchase?.approved
+    })
   };
 }
 

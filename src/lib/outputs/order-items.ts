@@ -1,7 +1,7 @@
 // Lists the first order and the approved orders with full specifications. The ledger gives every quantity and upfront
 // price, and the cost lines give the specifications and monthly prices.
 
-import {group, groups, min, sum} from "d3-array";
+import {group, groups, max, min, sum} from "d3-array";
 import {getBomTierNameForRole} from "../analyses/bom/bom.js";
 import {
   countNetworkEquipment,
@@ -14,8 +14,9 @@ import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {isMetered} from "../analyses/growth/monthly-cost.js";
 import {sumQuantity} from "../analyses/growth/orders/describe.js";
 import {formatScheduleRegion, isVmOnServer, type OrderItem, roundQuantity} from "../analyses/growth/orders/item.js";
-import {isItemOf, listPendingOrders, type PendingOrder} from "../analyses/growth/orders/pending.js";
-import {getFirstOrder, getOrder} from "../analyses/growth/orders/schedule.js";
+import {getFirstOrder, isItemOf, listPendingOrders, type PendingOrder} from "../analyses/growth/orders/pending.js";
+import {getOrder} from "../analyses/growth/orders/schedule.js";
+import {buildOrderSchedule} from "../analyses/growth/orders/table.js";
 import {roundToNearestCent} from "../analyses/growth/prepayments.js";
 import {lazy} from "../common/engine/value.js";
 import {lowerFirst} from "../common/text/format.js";
@@ -185,17 +186,24 @@ function claimItem(item: OrderItem, {plan, costs}: Source): Claim[] {
 }
 
 /** Lists the unpriced network equipment and object storage software for an order of servers. */
-function listAccessories(item: OrderItem, {periods, installed}: GrowthForecast, texts: OrderTexts): PurchaseOrderRow[] {
+function listAccessories(item: OrderItem, forecast: GrowthForecast, texts: OrderTexts): PurchaseOrderRow[] {
   const {unit, region, quantity, total = quantity} = item;
   if (unit !== "servers" || quantity <= 0) return [];
 
+  const {periods, installed} = forecast;
   const [{plan}] = periods;
   const otherModels = installed.filter(
     ({product}) => product.unit === unit && product.region === region && !isItemOf(item, product)
   );
   const owned = total - quantity + sum(otherModels, (held) => held.quantity);
   const objectTB = owned ? 0 : Math.ceil(sumObjectStorageOnHostsTB(region, plan));
-  const params = {servers: quantity, paths: SWITCHES_PER_SERVER, [getRegionProvider(region, plan.scenario)]: true};
+  // The switches must also have ports for the later orders.
+  const later = buildOrderSchedule(forecast).filter((other) => other.month > 0 && other.region === region);
+  const params = {
+    servers: quantity + Math.max(0, sumQuantity(later, "server")),
+    paths: SWITCHES_PER_SERVER,
+    [getRegionProvider(region, plan.scenario)]: true
+  };
   return Object.entries({"object-store": objectTB, ...countNetworkEquipment({owned, quantity})})
     .filter(([, count]) => count > 0)
     .map(([id, count]) => ({
@@ -272,7 +280,11 @@ function findOrderDates(
   neededBy: string | undefined
 ): Dates {
   const items = order.filter(({cloudRegion}) => (cloudRegion === undefined) === isOnPremises);
-  if (!neededBy) return {orderBy: min(items, ({orderBy}) => orderBy) ?? start, neededBy: order[0]?.neededBy ?? start};
+  if (!neededBy)
+    return {
+      orderBy: min(items, ({orderBy}) => orderBy) ?? start,
+      neededBy: max(items, (item) => item.neededBy) ?? order[0]?.neededBy ?? start
+    };
 
   // Only servers have a lead time.
   const buysServers = items.some(({kind}) => kind === "server");

@@ -206,6 +206,7 @@ export function buildPurchaseOrderRows(
       ...row("total", "list/total", {
         paid: formatUpfrontAndMonthlyPayments(plan, catalog, {...total, atStart: total.upfront}),
         approved: Math.round(approvedUpfront),
+        hasGrowth: eachMonth !== 0,
         withGrowth: eachMonth !== 0 && Math.round(forecast.money?.firstPeriod?.monthly ?? 0),
         contained: amortizedNote
       }),

@@ -22,7 +22,7 @@ import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {describeCapacity, formatForecastSummaryParagraph} from "../analyses/growth/headline.js";
 import {findExtraHostPurchase} from "../analyses/growth/money.js";
 import {describeNextOrder, describeOrders} from "../analyses/growth/next-order.js";
-import {getFirstOrder} from "../analyses/growth/orders/schedule.js";
+import {getFirstOrder} from "../analyses/growth/orders/pending.js";
 import {describeChangeSinceApproval} from "../analyses/growth/since-approval.js";
 import {formatPoolCapacity, getPoolKey, listPoolRows, type NodeUtilization} from "../analyses/hardware/pool-rows.js";
 import {
@@ -204,7 +204,9 @@ function bomSection(
   const rows = [
     ...today.map(groupRow),
     row("Required today", [], sumBomLines(today.flatMap(({lines}) => lines))),
-    ...(added.length ? [...added.map(groupRow), row("First order", [], sumBomLines(bom.lines))] : [])
+    ...(added.length
+      ? [...added.map(groupRow), row("First order", [], {...sumBomLines([]), upfront: sumBomLines(bom.lines).upfront})]
+      : [])
   ];
 
   const countHeading =

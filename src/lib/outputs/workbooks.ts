@@ -6,7 +6,7 @@ import {isHardwarePurchase, listPurchases, type Purchase} from "../analyses/bom/
 import {listScenarioSettingsForPrintout} from "../analyses/compare/assumptions.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {findExtraHostPurchase} from "../analyses/growth/money.js";
-import {getFirstOrder} from "../analyses/growth/orders/schedule.js";
+import {getFirstOrder} from "../analyses/growth/orders/pending.js";
 import {buildOrderSchedule} from "../analyses/growth/orders/table.js";
 import {type Currency, getDisplayCurrency} from "../common/text/currency.js";
 import type {CsvCell} from "../common/text/format.js";

@@ -14,9 +14,8 @@ import {
   getBomTierContainingRole
 } from "../../inputs/tiers/registry.js";
 import type {PlanBomLine} from "../../model/base/bill.js";
-import type {Expense} from "../../model/cost/bom-costs.js";
-import {findLineCost, findMachines, listExpenses} from "../../model/cost/bom-costs.js";
-import {computeDiskPerVmGiB} from "../../model/cost/disk-size.js";
+import {type Expense, findLineCost, findMachines, listExpenses} from "../../model/cost/bom-costs.js";
+import {computeDiskPerVmGiB, roundUpQuantity} from "../../model/cost/disk-size.js";
 import type {VmsProvisionedForBomLine} from "../../model/cost/purchase-summary.js";
 import type {PoolViolation} from "../../model/evaluation/violations.js";
 import {listOwnedHosts, planInstalledNodes} from "../../model/plan/existing-design.js";
@@ -150,7 +149,7 @@ export function buildBom(plan: Plan, options: BuildBomOptions = {}): Bom {
     });
   if (addedPurchase?.paid) {
     const costs = {upfront: -addedPurchase.paid.usd, monthly: 0, amortized: 0};
-    others.push(createCostOnlyLine(ALREADY_PAID_BOM_LINE_ID, "Already paid", costs));
+    others.push(createCostOnlyLine(ALREADY_PAID_BOM_LINE_ID, "Owned or approved", costs));
   }
 
   const overrides = Object.entries(plan.scenario.overrides).map(
@@ -217,7 +216,7 @@ function describeLine(line: PlanBomLine, plan: Plan): Omit<BomLine, BomCostColum
     vcpu: machines?.vcpu.plan ?? 0,
     memoryGiB: machines?.memoryGiB.plan ?? 0,
     diskGiB: machines ? computeDiskPerVmGiB(machines) : 0,
-    objectTB: Math.round(10 * (line.objectTB?.plan ?? 0)) / 10,
+    objectTB: roundUpQuantity(line.objectTB?.plan ?? 0),
     iops: (hasTargets && !line.objectTB && line.iops) || undefined,
     latencyMs: (hasTargets && line.latencyMs) || undefined,
     ...getEtcdDiskTargets([line], plan),

@@ -46,6 +46,8 @@ interface PurchaseFields {
   readonly specification: string;
   /** The quantity that the user already has. */
   readonly owned: number;
+  /** The hardware among `owned` that is approved but not delivered. */
+  readonly approved?: number;
   /** The quantity that today's fleet requires. */
   readonly required: number;
   /** The quantity to order now, including `forGrowth`. */
@@ -95,13 +97,15 @@ interface OrderedQuantity {
 /** What a forecast's first order buys, and what its nodes need in licenses. */
 export interface FirstOrder<Item = OrderedQuantity> {
   readonly items: readonly Item[];
+  /** What is approved but not delivered. */
+  readonly approved: readonly Item[];
   readonly licenses: Readonly<Partial<Record<LicenseUnit, number>>>;
   /** Describes the nodes that the licenses cover. */
   readonly nodes: string;
 }
 
 /** Counts the management plane's licenses for the nodes of a plan. */
-export function countLicenses(plan: Plan, catalog: Catalog): Omit<FirstOrder, "items"> {
+export function countLicenses(plan: Plan, catalog: Catalog): Pick<FirstOrder, "licenses" | "nodes"> {
   return {
     licenses: Object.fromEntries(managementLicenseUnits.map((id) => [id, countUnits(id, plan, catalog)])),
     nodes: describeManagementNodes(plan, catalog)
@@ -121,7 +125,7 @@ export function listPurchases(plan: Plan, catalog: Catalog, firstOrder?: FirstOr
   const {hosts} = plan.cost;
   const hardware = plan.scenario.regions.flatMap(({name}) => {
     const servers = hosts.find(({region}) => region === name) ?? hosts[0];
-    return servers ? listHardware(name, servers, firstOrder?.items, plan, catalog) : [];
+    return servers ? listHardware(name, servers, firstOrder, plan, catalog) : [];
   });
   return [
     ...hardware,
@@ -135,14 +139,15 @@ export function listPurchases(plan: Plan, catalog: Catalog, firstOrder?: FirstOr
 function listHardware(
   region: string,
   servers: ServersToBuyInRegion,
-  firstOrder: readonly OrderedQuantity[] | undefined,
+  firstOrder: FirstOrder | undefined,
   plan: Plan,
   catalog: Catalog
 ): HardwarePurchase[] {
   const held = listOwnedHosts(plan).find((hosts) => hosts.region === region);
   const [server, drives] = (["server", "drives"] as const).map((kind) => {
     const line = plan.cost?.lines.find((other) => other.kind === kind && other.region === region);
-    const ordered = firstOrder?.find((item) => item.kind === kind && item.region === region);
+    const isSame = (item: OrderedQuantity) => item.kind === kind && item.region === region;
+    const ordered = firstOrder?.items.find(isSame);
     const required = line?.quantity.plan ?? 0;
     const owned = held?.kind === "servers" ? held[kind === "server" ? "count" : "withDrives"] : 0;
     const missing = Math.max(0, required - owned);
@@ -154,6 +159,7 @@ function listHardware(
         : 0;
     const amounts = {
       owned,
+      approved: sum(firstOrder?.approved.filter(isSame) ?? [], (item) => item.quantity),
       required,
       quantity,
       forGrowth: quantity - missing,
@@ -179,6 +185,7 @@ function listHardware(
     const count = line.quantity.plan;
     const amounts = {
       owned: count,
+      approved: 0,
       required: count,
       quantity: 0,
       forGrowth: 0,
@@ -420,12 +427,21 @@ export function formatPurchaseQuantity(purchase: Purchase): string {
 }
 
 /** Lists what a reader must know to reconcile a purchase with the BOM, as sentences without a final period. */
-export function listPurchaseNotes({kind, owned, quantity, forGrowth, monthly, includedWith}: Purchase): string[] {
+export function listPurchaseNotes({
+  kind,
+  owned,
+  approved,
+  quantity,
+  forGrowth,
+  monthly,
+  includedWith
+}: Purchase): string[] {
   const parts =
     forGrowth === quantity
       ? "For growth"
       : `${formatNumber(quantity - forGrowth)}${owned ? " more" : ""} required today, ${formatNumber(forGrowth)} for growth`;
   return [
+    approved && `${formatNumber(approved)} approved, not yet delivered`,
     includedWith && `Included with ${includedWith}`,
     forGrowth > 0 && (monthly ? `${parts} (the cost is for today's quantity)` : parts),
     owned > 0 && monthly > 0 && "The monthly cost includes the licenses that you have",

@@ -88,7 +88,8 @@ export function* compareLayouts(fleet: Fleet, depth: ComparisonDepth): Steps<Lay
     rows: rows.map((row) => ({
       ...row,
       isRecommended: row === findRow(recommended),
-      isLowestCost: row === findRow(lowest)
+      // The only row that meets the requirements is often the most expensive one.
+      isLowestCost: row === findRow(lowest) && rows.some((other) => other !== row && other.meetsRequirements)
     })),
     advice: {headline: summarizeSearch(search, fleet), relaxations: search.relaxations}
   };

@@ -24,7 +24,7 @@ import {countMovedClusters} from "./migrations.js";
 import {rentsInstances, sumRentedAlongside} from "./orders/cloud-resources.js";
 import {describeOrder, describeReservation, sumCapacity, sumQuantity} from "./orders/describe.js";
 import type {HostCapacity} from "./orders/host-capacity.js";
-import type {OrderItem} from "./orders/item.js";
+import {isVmOnServer, type OrderItem} from "./orders/item.js";
 import {computePurchaseDeadline} from "./orders/ledger.js";
 import {findLastCoveredMonth, getOrder, isPurchase, listHeld} from "./orders/schedule.js";
 import {type CapacityShortage, getRunway} from "./runway.js";
@@ -89,6 +89,7 @@ export function buildActionPlan(forecast: GrowthForecast, catalog: Catalog): Act
       ...nodeTasks(month, forecast),
       ...orderTasks(month, forecast)
     ]),
+    ...vmTasks(forecast),
     ...listOutgrownPools(forecast.months).map((pool) => poolTask(pool, forecast)),
     ...flagTasks(forecast),
     ...forecast.quotaWarnings.map(quotaTask)
@@ -161,6 +162,33 @@ function initialOrderTasks(forecast: GrowthForecast): Task[] {
 
   const params = {what: what || "unpriced hardware", clusters};
   return [{kind: "order", id: "start", deadline: withoutLeadTime(date), params, path: vcpuPathAt(0)}];
+}
+
+/** Returns the step for VMs that running management clusters need now, if they fit on the servers without an order. */
+function vmTasks(forecast: GrowthForecast): Task[] {
+  const order = getOrder(forecast, 0);
+  const vms = sumQuantity(
+    order.filter((item) => isVmOnServer(item) && item.quantity > 0),
+    "vm"
+  );
+  if (!vms || !forecast.stock.isBuilt || order.some(({kind}) => kind === "server" || kind === "management-cluster"))
+    return [];
+
+  const params = {
+    vms,
+    isResize: order.some(({quantity}) => quantity < 0),
+    clusters: forecast.periods[0].plan.scenario.clusters
+  };
+  return [
+    {
+      kind: "management-clusters",
+      id: "vms",
+      why: "start",
+      deadline: withoutLeadTime(forecast.growth.start),
+      params,
+      path: vcpuPathAt(0)
+    }
+  ];
 }
 
 function etcdQuotaTask(shortage: CapacityShortage): Task {

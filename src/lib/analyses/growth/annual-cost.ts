@@ -3,7 +3,7 @@
 import {sum} from "d3-array";
 import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
 import type {Currency} from "../../common/text/currency.js";
-import {roundPreservingTotal} from "../../model/cost/cost.js";
+import {getPrepaidTermMonths, roundPreservingTotal} from "../../model/cost/cost.js";
 import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
 import {groupByYear} from "./fiscal-year.js";
 import type {GrowthForecast} from "./forecast.js";
@@ -41,7 +41,7 @@ export const nameTcoComponent = (part: TcoComponentId, money: ForecastCostTotals
 export interface FiscalYearCost extends Readonly<Record<TcoComponentId, number>> {
   /** The name of the period, such as "2027" or "FY2028", or "Apr–Dec 2027" for part of a year. */
   readonly name: string;
-  /** The number of workload clusters in the last month of the period. */
+  /** The number of workload clusters at the end of the period. */
   readonly clusters: number;
 }
 
@@ -65,7 +65,7 @@ export function forecastAnnualCosts(forecast: GrowthForecast): CostForecast | un
     const payment = payments[index + 1] as PaymentTotalsForPeriod;
     return {
       name: payment.months === MONTHS_PER_YEAR ? year : describePaymentPeriod(payment),
-      clusters: inYear.at(-1)?.fleet.clusters ?? 0,
+      clusters: months[(inYear.at(-1)?.fleet.month ?? 0) + 1]?.fleet.clusters ?? 0,
       upfront: index ? 0 : money.atStart,
       later: payment.purchased + payment.renewed,
       recurring: payment.byMonth,
@@ -79,8 +79,19 @@ export function forecastAnnualCosts(forecast: GrowthForecast): CostForecast | un
     money,
     years,
     addedPurchase: findExtraHostPurchase(forecast.current, money),
-    residualValue: Math.max(0, Math.round(money.tco - consumed))
+    residualValue: Math.max(0, Math.round(valueAddedHosts(forecast) ?? money.tco - consumed))
   };
+}
+
+/**
+ * Returns the value at the horizon of the hosts that are added to existing ones, or `undefined` if none are. The
+ * amortized cost covers only the share of them that the plan uses, so it does not give their depreciation.
+ */
+function valueAddedHosts({orders, growth, catalog: {prices}}: GrowthForecast): number | undefined {
+  const hosts = orders.filter(({unit}) => unit === "hosts");
+  if (!hosts.length || !prices) return undefined;
+  const lifetime = getPrepaidTermMonths(growth.scenario, prices);
+  return sum(hosts, ({upfront, month}) => upfront * Math.max(0, 1 - (growth.settings.horizon - month) / lifetime));
 }
 
 /** The amount of one cost component in each year and in total, rounded to whole units of the display currency. */

@@ -20,9 +20,9 @@ import {isHardwarePurchase, listPurchases} from "../bom/purchases.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 import type {UndatedItem} from "./orders/item.js";
-import {listPendingOrders} from "./orders/pending.js";
+import {getFirstOrder, listPendingOrders} from "./orders/pending.js";
 import {listOneTimeCostItems} from "./orders/prepaid-items.js";
-import {getFirstOrder, getOrder, listHeld} from "./orders/schedule.js";
+import {getOrder, listHeld} from "./orders/schedule.js";
 import {listOneTimePrepayments, ONE_TIME_FAMILY} from "./owned-lots.js";
 
 /** Returns the changes that approve a forecast's first order. The record includes whatever the user already had. */

@@ -356,7 +356,9 @@ export function findExtraHostPurchase(
 
 /** Says what the upfront payment is for, if part of the plan is already paid for. */
 function describeRemainder({atStart, servers, ownedServers}: ForecastCostTotals): string {
-  const owned = ownedServers ? `your ${formatCount(ownedServers, "servers")}` : "what you have";
+  const owned = ownedServers
+    ? `the ${formatCount(ownedServers, "servers")} that you have or approved`
+    : "what you have";
   if (!atStart) return `Nothing to add to ${owned}`;
   return servers ? `${formatCount(servers, "new servers")}, added to ${owned}` : `Additions to ${owned}`;
 }

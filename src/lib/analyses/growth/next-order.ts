@@ -108,6 +108,8 @@ function summarizeOrder(items: readonly OrderItem[]): OrderSummary[] {
 
 function formatSummary(parts: readonly OrderSummary[]): string {
   return formatList(
-    parts.map(({quantity, noun, isReplacement}) => formatCount(quantity, isReplacement ? `new ${noun}` : noun))
+    parts.map(({quantity, noun, isReplacement}) =>
+      formatCount(quantity, isReplacement ? `new or resized ${noun}` : noun)
+    )
   );
 }

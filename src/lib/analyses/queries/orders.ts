@@ -1,6 +1,6 @@
 // Summarizes a forecast for the Orders page.
 
-import {groups, sort} from "d3-array";
+import {groups, max, sort} from "d3-array";
 import {formatCount} from "../../common/text/format.js";
 import {getOwnedHardware} from "../../inputs/scenario/approval.js";
 import {addMonths} from "../../model/base/forecast-dates.js";
@@ -114,7 +114,12 @@ function measureOwnedHardware(forecast: GrowthForecast): OwnedCapacities {
     if (initial.within().bottleneck?.host) ceilings.push(initial.within());
     const [{bottleneck, clusters} = {}] = sort(ceilings, (ceiling) => ceiling.clusters);
     // Beyond a limit, the hosts would also have to run another management cluster.
-    if (bottleneck && clusters !== undefined && clusters <= initial.within(limitKinds).clusters)
+    // Smaller management clusters can also let the same hosts carry more.
+    const carried =
+      max(forecast.periods, ({design, plan}) =>
+        design.hosts === forecast.stock.hosts && !forecast.stock.isShort ? plan.scenario.clusters : 0
+      ) ?? 0;
+    if (bottleneck && clusters !== undefined && clusters >= carried && clusters <= initial.within(limitKinds).clusters)
       capacities[`hosts@${bottleneck.scope}`] = {clusters, isFixed: true};
   }
   return Object.fromEntries(

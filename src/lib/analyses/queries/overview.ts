@@ -13,7 +13,8 @@ import {buildForecastHeadline} from "../growth/headline.js";
 import {describeOutgrownServers, type ForecastCostTotals, findExtraHostPurchase} from "../growth/money.js";
 import {describeOrders} from "../growth/next-order.js";
 import type {OrderItem} from "../growth/orders/item.js";
-import {coversGrowth, getFirstOrder} from "../growth/orders/schedule.js";
+import {getFirstOrder} from "../growth/orders/pending.js";
+import {coversGrowth} from "../growth/orders/schedule.js";
 import {
   describeHardwareToReserveNow,
   findLargestPlanOnInitialHardware,

@@ -54,7 +54,7 @@ export function describeSettingValue(key: FieldKey, scenario: Scenario): string 
 }
 
 function describeStructured(key: FieldKey, scenario: Scenario): string {
-  if (key === "classes" || key === "milestones" || key === "approved" || key === "owned")
+  if (["classes", "milestones", "growthEvents", "approved", "owned"].includes(key))
     return formatFieldForDisplay(key, scenario);
   if (key === "pools" && scenario.lockHardware) return formatCount(scenario.pools.length, "pools");
   if (key === "vmSizes" && !scenario.vmSizes.length) return "standard";

@@ -3,6 +3,7 @@
 import {formatLongDate, omitDayIfFirstOfMonth} from "../../common/text/dates.js";
 import {
   formatCount,
+  formatDelta,
   formatList,
   formatNumber,
   formatQuantity,
@@ -24,6 +25,7 @@ import {
 } from "./field-kinds.js";
 import {type FieldKey, fieldKeys, findFieldKey, type ScenarioInput, scenarioFields} from "./fields.js";
 import {getSettingEntryLabel, hasSettingEntryLabels} from "./forms/amount-labels.js";
+import {listGrowthEvents} from "./growth-events.js";
 import {findGrowthFieldKey} from "./growth-fields.js";
 import {
   applyLegacyDefaults,
@@ -357,7 +359,13 @@ export function formatFieldForDisplay(key: FieldKey, input: ScenarioInput): stri
   if (key === "milestones") return formatList((input.milestones ?? []).map(describeMilestone));
 
   if (key === "approved") return input.approved ? formatLongDate(input.approved.date) : "none";
-  if (key === "owned") return input.owned ? "entered" : "none";
+  if (key === "owned") return input.owned ? "entered" : input.approved ? "the approved hardware" : "none";
+  if (key === "growthEvents")
+    return formatList(
+      listGrowthEvents(input.growthEvents ?? []).map(
+        ({date, clusters}) => `${formatDelta(clusters)} clusters in ${omitDayIfFirstOfMonth(date)}`
+      )
+    );
   if (key === "classes") return formatList((input.classes ?? []).map(describeProfile));
   if (field.type === "choice") return getOptionLabel(field, String(value));
   if (typeof value === "boolean") return value ? "yes" : "no";

@@ -43,9 +43,9 @@ import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
 import {pricesVmManagers} from "../../inputs/scenario/vm-managers.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
 import type {PlanBomLine, TraceableBomLine} from "../base/bill.js";
-import type {FleetToPriceRegionMapping} from "../base/price-regions.js";
-import {mapToPriceRegion} from "../base/price-regions.js";
+import {type FleetToPriceRegionMapping, mapToPriceRegion} from "../base/price-regions.js";
 import {priceCloudResources} from "./cloud.js";
+import {isObjectStorageBomLine} from "./host-packing.js";
 import {
   computeBomLineCostWeights,
   groupPricedBomLinesByRegion,
@@ -64,7 +64,6 @@ import {
   userEnteredProvenance,
   type WorkloadLicenseCost
 } from "./licenses.js";
-import type {PricedPart} from "./pricing.js";
 import {
   attributeCostToBomLine,
   attributeCostToRegion,
@@ -76,6 +75,7 @@ import {
   getOverridablePriceIds,
   getRegionPricing,
   type PlanForPricing,
+  type PricedPart,
   type PricingContext,
   selectOnPremisesPart,
   serverCostCategories,
@@ -541,14 +541,25 @@ export function allocateServerCosts(
     );
     if (!lines.length || !serverCosts.length) return [];
 
-    const weights = computeBomLineCostWeights(lines, pricing);
-    const total = sumCostAmounts(`${when} server cost in ${region}`, unit, serverCosts);
-    const split = buildLowPlanHigh((bound) => splitInCents(total[bound], weights, unit));
-    return lines.map((line, index) => ({
-      line,
-      region,
-      month: buildLowPlanHigh((bound) => split[bound][index] as ModelValue)
-    }));
+    const allocate = (users: readonly TraceableBomLine[], costs: readonly TraceableCostLine[], name: string) => {
+      const weights = computeBomLineCostWeights(users, pricing);
+      const total = sumCostAmounts(`${when} ${name} cost in ${region}`, unit, costs);
+      const split = buildLowPlanHigh((bound) => splitInCents(total[bound], weights, unit));
+      return users.map((line, index) => ({
+        line,
+        region,
+        month: buildLowPlanHigh((bound) => split[bound][index] as ModelValue)
+      }));
+    };
+
+    // Only object storage uses the hard drives.
+    const driveCosts = serverCosts.filter(({id}) => id.includes("/drives"));
+    const buckets = lines.filter(isObjectStorageBomLine);
+    const pools = lines.filter((line) => !buckets.includes(line));
+    if (!driveCosts.length || !buckets.length || !pools.length) return allocate(lines, serverCosts, "server");
+
+    const otherCosts = serverCosts.filter((cost) => !driveCosts.includes(cost));
+    return [...allocate(pools, otherCosts, "server"), ...allocate(buckets, driveCosts, "hard drive")];
   });
 }
 

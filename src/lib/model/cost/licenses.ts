@@ -6,7 +6,7 @@ import {createValueCitingScenarioField, figure, type ModelValue, toLowPlanHigh} 
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {PriceBook} from "../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
-import type {Scenario} from "../../inputs/scenario/fields.js";
+import type {Scenario, ScenarioInput} from "../../inputs/scenario/fields.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import {resolvePlatformId} from "../../inputs/scenario/platform.js";
 import {licenseUnits} from "../../inputs/scenario/price-fields.js";
@@ -137,4 +137,10 @@ export function hasHypervisorLicensePrice({prices}: Scenario, book: PriceBook | 
 /** Returns whether the management plane's platform or hypervisor has a license price, even 0. */
 export function hasManagementLicensePrice(scenario: Scenario, book: PriceBook | undefined): boolean {
   return managementLicenseUnits.some((id) => id in scenario.licences) || hasHypervisorLicensePrice(scenario, book);
+}
+
+/** Returns the changes for bare-metal nodes. They remove the hypervisor's price, which would be charged per server core. */
+export function switchToBareMetal({prices}: Scenario): ScenarioInput {
+  const {[HYPERVISOR_LICENSE_PRICE_ID]: license, ...others} = prices;
+  return {bareMetal: true, ...(license && {prices: others})};
 }

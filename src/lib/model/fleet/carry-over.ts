@@ -93,8 +93,19 @@ function carryOverCluster(
 
   const automatic = getAutomatic();
   const pools =
-    downsizes && isSmaller(automatic, deployed) ? automatic : carryOverPools(deployed, automatic, demand, isDraft);
+    downsizes && isSmaller(automatic, deployed)
+      ? automatic.map((pool) => keepDisks(pool, findPool(deployed, pool.role)))
+      : carryOverPools(deployed, automatic, demand, isDraft);
   return keeps ? pools.map((pool) => keepIfEnlarged(pool, findPool(deployed, pool.role))) : pools;
+}
+
+/** A disk cannot shrink, so nodes that stay keep theirs. */
+function keepDisks(pool: NodePool, deployed: NodePool | undefined): NodePool {
+  const stays =
+    deployed &&
+    pool.choice?.diskGB === undefined &&
+    resources.every((key) => planned(pool[key]) === planned(deployed[key]));
+  return stays ? resizePool(pool, {storageGB: planned(deployed.storageGB)}) : pool;
 }
 
 /** A forecast can enlarge a pool beyond the user's choice. It then stays at that size instead of the chosen one. */

@@ -5,7 +5,8 @@ import {isHardwarePurchase, listPurchases} from "../../../../src/lib/analyses/bo
 import {listScenarioSettingsForPrintout} from "../../../../src/lib/analyses/compare/assumptions.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {findExtraHostPurchase} from "../../../../src/lib/analyses/growth/money.js";
-import {getFirstOrder, getOrder} from "../../../../src/lib/analyses/growth/orders/schedule.js";
+import {getFirstOrder} from "../../../../src/lib/analyses/growth/orders/pending.js";
+import {getOrder} from "../../../../src/lib/analyses/growth/orders/schedule.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {formatBomAsCsv} from "../../../../src/lib/outputs/bom.js";

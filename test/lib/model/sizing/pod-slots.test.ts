@@ -1,5 +1,8 @@
 import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
+import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
+import {findWaysToSave} from "../../../../src/lib/analyses/designs/offers/savings.js";
+import {runSteps} from "../../../../src/lib/analyses/designs/steps.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {parseScenarioFile} from "../../../../src/lib/inputs/scenario/file.js";
 import {parseScenarioQuery} from "../../../../src/lib/inputs/scenario/link.js";
@@ -8,7 +11,7 @@ import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {proposeHigherPodLimit} from "../../../../src/lib/notices/pod-limit.js";
 import {formatBomAsCsv} from "../../../../src/lib/outputs/bom.js";
-import {catalog} from "../../../support/library.js";
+import {catalog, pricedCatalog} from "../../../support/library.js";
 
 const hub = {clusters: 600, machines: 15_000, observabilityNodes: "own"} as const;
 const OFF = {"nkp-autoscaler": 0};
@@ -143,4 +146,10 @@ describe("250 pods per node", () => {
     expect(proposeHigherPodLimit(plan(input, catalog), catalog)).toBeUndefined();
     expect(hasNotice(input)).toBe(false);
   });
+});
+
+test("250 pods per node is a way to save", async () => {
+  const priced = await pricedCatalog("onprem");
+  const {savings} = runSteps(findWaysToSave(createFleet({clusters: 1_000, machines: 3_000}, priced, "2026-12-15")));
+  expect(savings.map(({changes}) => changes)).toContainEqual({overrides: {"rule/node-pods": 250}});
 });

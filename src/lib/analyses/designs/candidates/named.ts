@@ -103,7 +103,7 @@ function defineLayouts({scenario, planToday}: Fleet): {main: ChangesById; others
 }
 
 /** Describes any candidate as a row. */
-export function toLayout(id: string, changes: ScenarioInput, {planToday, catalog}: Fleet): Layout {
+export function toLayout(id: string, changes: ScenarioInput, {planToday, planPeak, catalog}: Fleet): Layout {
   const planned = planToday(changes);
   const {management, cost} = planned;
   const used = management.regions.filter(({managementClusters}) => managementClusters);
@@ -113,7 +113,13 @@ export function toLayout(id: string, changes: ScenarioInput, {planToday, catalog
 
   const text = (key: MessageKey<"layout-row">, params = {}) => formatMessage(catalog, `layout-row/${key}`, params);
   const isSingle = management.clusters === (management.environments?.length ?? 1);
-  const centralName = !isOneRegion ? formatMessage(catalog, "layout-name/multi") : !isSingle ? text("several") : name;
+  const getCountName = () =>
+    !isSingle
+      ? text("several")
+      : planPeak(changes).management.clusters > management.clusters
+        ? text("single-first")
+        : name;
+  const centralName = isOneRegion ? getCountName() : formatMessage(catalog, "layout-name/multi");
   const isRegional = !isOneRegion && (id === "spread" || id === "failover");
   return {
     id,

@@ -11,6 +11,7 @@ import {findProviderMetadata} from "../../../inputs/catalog/vocabulary.js";
 import type {FieldKey, ScenarioInput} from "../../../inputs/scenario/fields.js";
 import {usesNewOnPremServers} from "../../../inputs/scenario/scenario.js";
 import {commitmentTermMonths} from "../../../model/cost/cost.js";
+import {switchToBareMetal} from "../../../model/cost/licenses.js";
 import type {Plan} from "../../../model/plan/plan.js";
 import {proposeHigherPodLimit} from "../../../notices/pod-limit.js";
 import {assessDesign, type DesignAssessment} from "../assessment/assess.js";
@@ -187,7 +188,7 @@ function listPurchaseOptions({scenario, platform}: Plan, months: number, {prices
     ...offerIf(isOffered("1yr"), "commit-1yr", {commitment: "1yr"}),
     ...offerIf(priceBook !== "onprem" && architecture === "x86", "arm", {architecture: "any"}),
     ...offerIf(service && !managedControlPlane, "managed-control-plane", {managedControlPlane: true}, {service}),
-    ...offerIf(usesNewOnPremServers(scenario) && !bareMetal, "bare-metal", {bareMetal: true}),
+    ...offerIf(usesNewOnPremServers(scenario) && !bareMetal, "bare-metal", switchToBareMetal(scenario)),
     ...offerIf(assumesArgoCd, "no-platform", {platform: "cluster-api"})
   ];
 }

@@ -7,6 +7,7 @@ import {getOwnedHardware} from "../../../inputs/scenario/approval.js";
 import {addMonths} from "../../../model/base/forecast-dates.js";
 import type {RegionHosts} from "../../../model/design/hosts.js";
 import {
+  computeDeliveryDate,
   computeOrderDeadline,
   type GrowthForecastInputs,
   type MonthlyFleetSize,
@@ -125,12 +126,16 @@ export function addDates(item: UndatedItem, month: number, growth: GrowthForecas
     ? computePurchaseDeadline({month, date}, growth)
     : {orderBy: date, late: false};
 
+  // The first servers cannot be asked for earlier than they can arrive.
+  const isShipped = month === 0 && item.quantity > 0 && ["server", "drives", "license"].includes(item.kind);
+  const arrival = isShipped ? computeDeliveryDate(growth.scenario, growth.today) : date;
+
   return {
     ...item,
     ...getFiscalPeriod(date, growth.scenario),
     month,
     orderBy: max([orderBy, growth.today]) ?? orderBy,
-    neededBy: date,
+    neededBy: max([date, arrival]) ?? date,
     late,
     // Items are paid when they are needed. A renewal on the horizon date belongs to the next plan.
     paidOn: month > 0 && month === growth.settings.horizon ? undefined : date

@@ -14,6 +14,8 @@ import {
 import {listOwnedServers} from "../../../model/cost/owned-servers.js";
 import {computeDeliveryDate} from "../../../model/fleet/projection.js";
 import type {Plan} from "../../../model/plan/plan.js";
+import {countLicenses, type FirstOrder} from "../../bom/purchases.js";
+import type {GrowthForecast} from "../forecast.js";
 import {roundToNearestCent} from "../prepayments.js";
 import {locateInCloud} from "./cloud-resources.js";
 import {
@@ -26,7 +28,7 @@ import {
   type UndatedItem
 } from "./item.js";
 import {addDates, hasLeadTime} from "./ledger.js";
-import type {Ledger} from "./schedule.js";
+import {getOrder, type Ledger} from "./schedule.js";
 
 export interface PendingOrder extends Omit<ApprovedOrder, "order"> {
   /** The start of the approved plan, or the end of the lead time if that is later. */
@@ -131,4 +133,13 @@ function startsEmpty({ownedBefore, design}: Approval, items: readonly UndatedIte
   return (
     !ownedBefore && !design.clusters.some(hasRunningPools) && items.every(({quantity, total = 0}) => total <= quantity)
   );
+}
+
+/** Returns the first order, with the licenses for the first period's nodes. */
+export function getFirstOrder(forecast: GrowthForecast): FirstOrder<OrderItem> {
+  return {
+    items: getOrder(forecast, 0),
+    approved: listPendingItems(forecast),
+    ...countLicenses(forecast.periods[0].plan, forecast.catalog)
+  };
 }

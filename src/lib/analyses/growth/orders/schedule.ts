@@ -12,8 +12,6 @@ import {
 import type {Periods, Stock} from "../../../model/plan/periods.js";
 import type {Plan} from "../../../model/plan/plan.js";
 import {listNodes} from "../../../model/plan/stock.js";
-import {countLicenses, type FirstOrder} from "../../bom/purchases.js";
-import type {GrowthForecast} from "../forecast.js";
 import type {GrowthForecastMonth} from "../forecast-month.js";
 import {getProductKey, type Holding, type OrderItem, type OrderItemKind} from "./item.js";
 
@@ -122,9 +120,4 @@ export function findHardwareDeadline(forecast: Ledger, month: number): OrderDead
   if (purchase === undefined) return {...getDeadline(month), late: false};
   const {orderBy, late} = getDeadline(purchase);
   return {...getDeadline(month), orderBy, late};
-}
-
-/** Returns the first order, with the licenses for the first period's nodes. */
-export function getFirstOrder(forecast: GrowthForecast): FirstOrder<OrderItem> {
-  return {items: getOrder(forecast, 0), ...countLicenses(forecast.periods[0].plan, forecast.catalog)};
 }

@@ -128,10 +128,14 @@ function namePeriod({start, end}: Period, growth: GrowthForecastInputs): string 
   return isFiscalYear ? year : describePaymentPeriod({from, to, months: end - start});
 }
 
-function describeDeadline({start, end}: Period, ledger: Ledger): string {
+function describeDeadline(period: Period, ledger: Ledger): string {
+  const {start, end} = period;
   const isOrdered = (item: OrderItem) => item.quantity > 0 && !isVmOnServer(item) && item.kind !== "management-cluster";
   const order = listOrders(ledger).find(({month, items}) => month >= start && month < end && items.some(isOrdered));
-  if (!order) return "No order";
+  if (!order) {
+    const released = period.releases && listItems(period, ledger).find(({quantity}) => quantity < 0);
+    return released ? `Release in ${formatShortMonth(released.neededBy)}` : "No order";
+  }
   if (order.items.some(({late}) => late)) return "Order now (late)";
   return order.isDue ? "Order now" : `Order by ${formatShortMonth(order.deadline)}`;
 }
