@@ -56,7 +56,7 @@ describe("documentation", () => {
     expect(readFileSync("docs/user-guide.md", "utf8")).toContain("needs one management cluster on four servers");
     const fleet = "--clusters 140 --machines 3100 --provider vsphere --regions 2 --hosts new";
     const output = await commandOutput(`plan ${fleet} --format table`);
-    expect(output).toContain("Required today: 4 servers");
+    expect(output).toContain("Order 4 servers now");
     expect(output).toContain("Bill of materials (one management cluster)");
   });
 

@@ -4,27 +4,27 @@
     - This plan costs $180/month on-premises. Licenses are not included. 1 price is overridden.
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
-    - Control plane mc1,region-1,share of existing hosts,Share of existing hosts,0.132418,host-month,1088.187151,144.10,0.00,,,undated,high,own
-    - Platform workers mc1,region-1,share of existing hosts,Share of existing hosts,0.215747,host-month,1088.187151,234.77,0.00,,,undated,high,own
-    - Total,,,"""Cost a month"" shows the amortized monthly cost, which includes depreciation of existing hosts. Do not add it to the upfront or monthly payments.",,,,378.87,0.00,,,,,
+    - Control plane mc1,region-1,share of existing hosts,Share of existing hosts,0.132625,host-month,1088.187151,144.32,0.00,,,undated,high,own
+    - Platform workers mc1,region-1,share of existing hosts,Share of existing hosts,0.216083,host-month,1088.187151,235.14,0.00,,,undated,high,own
+    - Total,,,"""Cost a month"" shows the amortized monthly cost, which includes depreciation of existing hosts. Do not add it to the upfront or monthly payments.",,,,379.46,0.00,,,,,
   memo:
     title: Decision memo
     date: 2026-11-22
     options:
       - letter: a
-        name: Lowest cost and recommended
+        name: Single
         money:
           atStart: 0
           ownAtStart: 0
-          eachMonth: 179.92
-          lastMonth: 179.92
-          amortizedMonthly: 378.87
+          eachMonth: 180.19
+          lastMonth: 180.19
+          amortizedMonthly: 379.46
           ownEachMonth: 0
-          allMonths: 6477.1
+          allMonths: 6486.8
           later: 0
-          total: 6477.1
-          depreciation: 7162.2
-          tco: 13639
+          total: 6486.8
+          depreciation: 7173.7
+          tco: 13661
           until: 2029-12-01
           months: 36
           toClusters: 104
@@ -46,17 +46,86 @@
         lasts: at 1,001 clusters
         next: Next management cluster
         obstacle: ""
+      - letter: b
+        name: Several
+        money:
+          atStart: 0
+          ownAtStart: 0
+          eachMonth: 360.38
+          lastMonth: 360.38
+          amortizedMonthly: 758.92
+          ownEachMonth: 0
+          allMonths: 12974
+          later: 0
+          total: 12974
+          depreciation: 14347
+          tco: 27321
+          until: 2029-12-01
+          months: 36
+          toClusters: 104
+          servers: 0
+          isOnHosts: true
+          lacksNetwork: false
+          lacksLicences: true
+          forGrowth: 0
+        actions:
+          - "Now: Reserve 88 vCPU, 352 GiB RAM and 2,040 GiB of disk (covers growth to December 2027). Today's 60 clusters already need this amount"
+        regionBlastRadius: 1
+        redundancyGap: ""
+        managedAfter:
+          - site
+          - management-cluster
+        losses:
+          site: No outage, but a shortfall of 16 vCPU at full load
+          management-cluster: 30 clusters unmanaged, RTO 33 min; manual failover
+          region: 60 clusters down; restore from backup
+        lasts: at 2,001 clusters
+        next: Next management cluster
+        obstacle: ""
+      - letter: c
+        name: Several with failover
+        money:
+          atStart: 0
+          ownAtStart: 0
+          eachMonth: 360.38
+          lastMonth: 360.38
+          amortizedMonthly: 758.92
+          ownEachMonth: 0
+          allMonths: 12974
+          later: 0
+          total: 12974
+          depreciation: 14347
+          tco: 27321
+          until: 2029-12-01
+          months: 36
+          toClusters: 104
+          servers: 0
+          isOnHosts: true
+          lacksNetwork: false
+          lacksLicences: true
+          forGrowth: 0
+        actions:
+          - "Now: Reserve 88 vCPU, 352 GiB RAM and 2,040 GiB of disk (covers growth to December 2027). Today's 60 clusters already need this amount"
+        regionBlastRadius: 1
+        redundancyGap: ""
+        managedAfter:
+          - site
+          - management-cluster
+        losses:
+          site: No outage, but a shortfall of 16 vCPU at full load
+          management-cluster: 30 clusters unmanaged, RTO 33 min; manual failover
+          region: 60 clusters down; restore from backup
+        lasts: at 1,001 clusters
+        next: Next management cluster
+        obstacle: ""
     selected: 0
     fleet: 60 workload clusters with 1,200 machines
     warnings:
-      - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min). Failover would take 2 management clusters with a reserve (+$180/month; +$13,640 in 3-year TCO)."
+      - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min). With “Several with failover” (+$180/month; +$13,660 in 3-year TCO, including growth), the others take over in about 33 min without new hardware."
     missesRequirements: false
     failover:
-      text: Failover would take 2 management clusters with a reserve (+$180/month; +$13,640 in 3-year TCO).
-      changes:
-        survive: management-cluster
-        failoverReserve: auto
-    decision: Approve the selected design without failover capacity, and reserve 44 vCPU, 176 GiB RAM and 1,020 GiB of disk (covers growth to December 2027).
+      survive: management-cluster
+    decision: Approve $13,661 through December 2029 for the selected design on Nutanix without failover capacity, and reserve 44 vCPU, 176 GiB RAM and 1,020 GiB of disk (covers growth to December 2027). Payments are $6,487 of that amount, and the rest is depreciation.
     excludedCosts:
       - $50/month, amortized, for Prism Central VMs.
       - "Not estimated: workload clusters, licenses, software support and staff."
@@ -230,7 +299,7 @@
     prices:
       - "Price book: on-premises, with Headroom's default prices. Price dates: undated."
       - "Price overrides: Server with two 48-core CPUs: $30,000."
-    recommendation: "Selected design: one management cluster, with a 3-year TCO of $13,639. It is sized for 60 workload clusters with 1,200 machines."
+    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $13,661. It is sized for 60 workload clusters with 1,200 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $13,660 higher. Unlike the selected option, it can recover from the failure of a management cluster without rebuilding its management plane, given enough spare hardware. Option C's 3-year TCO is $13,660 higher. Unlike the selected option, it can recover from the failure of a management cluster without rebuilding its management plane, given enough spare hardware."
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, the remaining hardware can manage the surviving clusters.
     - No outage, but a shortfall of 8 vCPU at full load
@@ -238,7 +307,7 @@
     - 60 clusters down; restore from backup
   layouts:
     - If the region fails, 60 workload clusters go down.
-    - Single, Centralized, Regional and Hierarchical support the forecast of 104 clusters in December 2029.
+    - Several management clusters cost 100% more than one, and failover adds no cost
   rollout: "Creating 60 clusters takes 2 h. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: control plane CPU (18 min) and the Cluster API v1.13 client rate limit (15 min). To fit the 8-hour upgrade window, upgrade 30 clusters at a time, with 60 surge machines."
   steps:
     - "3 control plane nodes (at least 4 vCPU and 16 GiB each) and 4 workers. Total: 7 nodes, 44 vCPU and 176 GiB RAM."
@@ -306,46 +375,46 @@
 700 clusters in two regions of AWS:
   plan:
     - "The plan for 700 clusters and 14,000 machines has 2 management clusters in 2 regions: 8 × m6a.2xlarge and 6 × m6a.xlarge, totaling 88 vCPU and 352 GiB RAM. Well within all limits. Closest limit: 7,000 Machine objects vs. a tested maximum of 20,000."
-    - This plan costs $3,360/month on AWS. Licenses are not included. Instances run in us-east-1 and eu-west-1 (on demand).
+    - This plan costs $3,368/month on AWS. Licenses are not included. Instances run in us-east-1 and eu-west-1 (on demand).
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
     - Control plane mc1,us-east-1,compute,3 × m6a.xlarge,2190,h,0.1728,378.43,0.00,,us-east-1,2026-07-20,high,karpenter-aws
-    - Control plane mc1,us-east-1,block storage,"gp3, capacity",282,GiB-month,0.08,22.56,0.00,,us-east-1,2026-05-13,medium,netflix-capacity
+    - Control plane mc1,us-east-1,block storage,"gp3, capacity",300,GiB-month,0.08,24.00,0.00,,us-east-1,2026-05-13,medium,netflix-capacity
     - Control plane mc1,us-east-1,load balancers and gateways,"network, load-balancer",730,h,0.0225,16.43,0.00,,us-east-1,2024-07-01,medium,infracost
     - Control plane mc1,us-east-1,load balancers and gateways,"network, nat-gateway",2190,h,0.045,98.55,0.00,,us-east-1,2024-07-01,medium,infracost
     - Control plane mc1,us-east-1,load balancers and gateways,"network, public-address",2190,h,0.005,10.95,0.00,,us-east-1,undated,medium,infracost
     - Platform workers mc1,us-east-1,compute,4 × m6a.2xlarge,2920,h,0.3456,1009.15,0.00,,us-east-1,2026-07-20,high,karpenter-aws
-    - Platform workers mc1,us-east-1,block storage,"gp3, capacity",376,GiB-month,0.08,30.08,0.00,,us-east-1,2026-05-13,medium,netflix-capacity
+    - Platform workers mc1,us-east-1,block storage,"gp3, capacity",400,GiB-month,0.08,32.00,0.00,,us-east-1,2026-05-13,medium,netflix-capacity
     - Control plane mc2,eu-west-1,compute,3 × m6a.xlarge,2190,h,0.1926,421.79,0.00,,eu-west-1,2024-08-09,medium,coroot-pricing
-    - Control plane mc2,eu-west-1,block storage,"gp3, capacity",282,GiB-month,0.089167,25.15,0.00,,eu-west-1,2026-05-13,low,headroom
+    - Control plane mc2,eu-west-1,block storage,"gp3, capacity",300,GiB-month,0.089167,26.75,0.00,,eu-west-1,2026-05-13,low,headroom
     - Control plane mc2,eu-west-1,load balancers and gateways,"network, load-balancer",730,h,0.0225,16.43,0.00,,eu-west-1,2024-07-01,medium,infracost
     - Control plane mc2,eu-west-1,load balancers and gateways,"network, nat-gateway",2190,h,0.048,105.12,0.00,,eu-west-1,2026,medium,price-secondary
     - Control plane mc2,eu-west-1,load balancers and gateways,"network, public-address",2190,h,0.005,10.95,0.00,,eu-west-1,undated,medium,infracost
     - Platform workers mc2,eu-west-1,compute,4 × m6a.2xlarge,2920,h,0.3852,1124.78,0.00,,eu-west-1,2024-08-09,medium,coroot-pricing
-    - Platform workers mc2,eu-west-1,block storage,"gp3, capacity",376,GiB-month,0.089167,33.53,0.00,,eu-west-1,2026-05-13,low,headroom
+    - Platform workers mc2,eu-west-1,block storage,"gp3, capacity",400,GiB-month,0.089167,35.67,0.00,,eu-west-1,2026-05-13,low,headroom
     - 'data transfer,us-east-1,data transfer,"transfer, zone: etcd replication (us-east-1)",1288.61703,GiB,0.01,12.89,0.00,,us-east-1,2024-09-25,medium,infracost'
     - 'data transfer,us-east-1,data transfer,"transfer, zone: cross-zone scrapes (us-east-1)",1535.952091,GiB,0.01,15.36,0.00,,us-east-1,2024-09-25,medium,infracost'
     - 'data transfer,eu-west-1,data transfer,"transfer, zone: etcd replication (eu-west-1)",1288.61703,GiB,0.01,12.89,0.00,,eu-west-1,2024-09-25,medium,infracost'
     - 'data transfer,eu-west-1,data transfer,"transfer, zone: cross-zone scrapes (eu-west-1)",1535.952091,GiB,0.01,15.36,0.00,,eu-west-1,2024-09-25,medium,infracost'
-    - Total,,,,,,,3360.40,0.00,,,,,
+    - Total,,,,,,,3367.50,0.00,,,,,
   memo:
     title: Decision memo
     date: 2026-11-22
     options:
       - letter: a
-        name: Lowest cost
+        name: Centralized
         money:
-          atStart: 35860
+          atStart: 0
           ownAtStart: 0
-          eachMonth: 290.38
-          lastMonth: 547.57
-          amortizedMonthly: 1286.5
+          eachMonth: 2814.7
+          lastMonth: 5067.1
+          amortizedMonthly: 2814.7
           ownEachMonth: 0
-          allMonths: 15262
-          later: 28238
-          total: 79360
+          allMonths: 144190
+          later: 0
+          total: 144190
           depreciation: 0
-          tco: 79360
+          tco: 144190
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -355,7 +424,7 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Launch 10 × m6a.2xlarge. This is sized for 767 clusters"
+          - "Now: Launch 10 × m6a.2xlarge. This covers the 767 clusters of the first purchase period"
           - "Now: Install with this plan's controller flags. With the default flags and 920 clusters, the core CAPI controller takes 12 minutes to catch up after a restart; the limit is 10 minutes"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,672 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1 (staying within 5 Elastic IPs would require 607 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
           - "By June 2027: Order 1 × m6a.2xlarge. Platform worker memory runs out in October 2027, at 804 workload clusters. This amount also covers growth to 840 clusters (December 2027)"
@@ -370,24 +439,27 @@
         losses:
           site: No outage, but a shortfall of 16 vCPU at full load
           management-cluster: 700 clusters unmanaged, RTO 2.4 h; restore from backup
-          region: 350 clusters down; 350 clusters unmanaged, RTO 2.4 h; restore from backup
+          region: 50% down, 50% unmanaged; management must be rebuilt
         lasts: at 1,001 clusters
         next: Next management cluster
         obstacle: ""
       - letter: b
-        name: Recommended
+        name: Regional
         money:
           atStart: 0
           ownAtStart: 0
-          eachMonth: 2813.3
-          lastMonth: 6231
-          amortizedMonthly: 2813.3
+          eachMonth: 3367.5
+          lastMonth: 5334.4
+          amortizedMonthly: 3367.5
+          firstPeriod:
+            monthly: 4719.9
+            amortized: 4719.9
           ownEachMonth: 0
-          allMonths: 166400
+          allMonths: 177540
           later: 0
-          total: 166400
+          total: 177540
           depreciation: 0
-          tco: 166400
+          tco: 177540
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -397,39 +469,36 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Launch 10 × m6a.2xlarge. This is sized for 767 clusters"
-          - "Now: Install with this plan's controller flags. With the default flags and 920 clusters, the core CAPI controller takes 12 minutes to catch up after a restart; the limit is 10 minutes"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,628 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,111 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
-          - "By June 2027: Order 1 × m6a.2xlarge. Platform worker memory runs out in October 2027, at 804 workload clusters. This amount also covers growth to 840 clusters (December 2027)"
-          - "By December 2027: Order 3 × r6i.2xlarge to replace 3 × m6a.2xlarge. Control plane memory runs out in March 2028, at 868 workload clusters. This amount also covers growth to 920 clusters (June 2028)"
-          - "By June 2028: Add 1 management cluster to serve eu-west-1, and move 460 workload clusters. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters"
-          - "By June 2028: Order 8 × m6a.2xlarge. Platform worker memory runs out in August 2028, at 947 workload clusters. This amount also covers growth to 1,008 clusters (December 2028)"
-          - "By December 2028: Order 1 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,035 workload clusters. This amount also covers growth to 1,104 clusters (June 2029)"
-        regionBlastRadius: 1
-        redundancyGap: "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 2.4 h)."
+          - "Now: Launch 16 × m6a.2xlarge. This covers the 767 clusters of the first purchase period"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,612 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "By December 2028: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,034 workload clusters. This amount also covers growth to 1,104 clusters (June 2029)"
+        regionBlastRadius: 0.5
+        redundancyGap: No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters.
         managedAfter:
           - site
+          - management-cluster
+          - region
         losses:
-          site: No outage, but a shortfall of 16 vCPU at full load
-          management-cluster: 700 clusters unmanaged, RTO 2.4 h; restore from backup
-          region: 350 clusters down; 350 clusters unmanaged, RTO 2.4 h; restore from backup
-        lasts: at 1,001 clusters
+          site: No outage, but a shortfall of 8 vCPU at full load
+          management-cluster: 350 clusters unmanaged, RTO 64 min; manual failover requires more hardware
+          region: 50% down; no spare capacity to take over
+        lasts: at 2,001 clusters
         next: Next management cluster
         obstacle: ""
       - letter: c
-        name: Survives a region
+        name: Regional with failover
         money:
           atStart: 0
           ownAtStart: 0
-          eachMonth: 5863.3
-          lastMonth: 12481
-          amortizedMonthly: 5863.3
+          eachMonth: 5866.3
+          lastMonth: 12499
+          amortizedMonthly: 5866.3
           ownEachMonth: 0
-          allMonths: 338280
+          allMonths: 338820
           later: 0
-          total: 338280
+          total: 338820
           depreciation: 0
-          tco: 338280
+          tco: 338820
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -439,7 +508,7 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Launch 20 × m6a.2xlarge. This is sized for 767 clusters"
+          - "Now: Launch 20 × m6a.2xlarge. This covers the 767 clusters of the first purchase period"
           - "Now: Install with this plan's controller flags. With the default flags and 920 clusters, the core CAPI controller takes 12 minutes to catch up after a restart; the limit is 10 minutes"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,700 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,120 network interfaces and 3,035 security groups in us-east-1 (staying within 5 Elastic IPs would require 607 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
           - "By June 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in October 2027, at 804 workload clusters. This amount also covers growth to 840 clusters (December 2027)"
@@ -456,27 +525,24 @@
         losses:
           site: No outage, but a shortfall of 16 vCPU at full load
           management-cluster: 350 clusters unmanaged, RTO 64 min; manual failover
-          region: 350 clusters down; other clusters stay managed
+          region: 50% down; the other regions can take over
         lasts: at 1,001 clusters
         next: Next management cluster
         obstacle: ""
       - letter: d
-        name: This plan
+        name: Centralized
         money:
           atStart: 0
           ownAtStart: 0
-          eachMonth: 3360.4
-          lastMonth: 5330.4
-          amortizedMonthly: 3360.4
-          firstPeriod:
-            monthly: 4713.5
-            amortized: 4713.5
+          eachMonth: 2814.7
+          lastMonth: 6239.7
+          amortizedMonthly: 2814.7
           ownEachMonth: 0
-          allMonths: 177310
+          allMonths: 166660
           later: 0
-          total: 177310
+          total: 166660
           depreciation: 0
-          tco: 177310
+          tco: 166660
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -486,8 +552,54 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Launch 16 × m6a.2xlarge. This is sized for 767 clusters"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,612 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "Now: Launch 10 × m6a.2xlarge. This covers the 767 clusters of the first purchase period"
+          - "Now: Install with this plan's controller flags. With the default flags and 920 clusters, the core CAPI controller takes 12 minutes to catch up after a restart; the limit is 10 minutes"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,628 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,111 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "By June 2027: Order 1 × m6a.2xlarge. Platform worker memory runs out in October 2027, at 804 workload clusters. This amount also covers growth to 840 clusters (December 2027)"
+          - "By December 2027: Order 3 × r6i.2xlarge to replace 3 × m6a.2xlarge. Control plane memory runs out in March 2028, at 868 workload clusters. This amount also covers growth to 920 clusters (June 2028)"
+          - "By June 2028: Add 1 management cluster to serve eu-west-1, and move 460 workload clusters. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters"
+          - "By June 2028: Order 8 × m6a.2xlarge. Platform worker memory runs out in August 2028, at 947 workload clusters. This amount also covers growth to 1,008 clusters (December 2028)"
+          - "By December 2028: Order 1 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,035 workload clusters. This amount also covers growth to 1,104 clusters (June 2029)"
+        regionBlastRadius: 1
+        redundancyGap: "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 2.4 h)."
+        managedAfter:
+          - site
+        losses:
+          site: No outage, but a shortfall of 16 vCPU at full load
+          management-cluster: 700 clusters unmanaged, RTO 2.4 h; restore from backup
+          region: 50% down, 50% unmanaged; management must be rebuilt
+        lasts: at 1,001 clusters
+        next: Next management cluster
+        obstacle: ""
+      - letter: e
+        name: Hierarchical
+        money:
+          atStart: 0
+          ownAtStart: 0
+          eachMonth: 4038.6
+          lastMonth: 6139.7
+          amortizedMonthly: 4038.6
+          firstPeriod:
+            monthly: 5391
+            amortized: 5391
+          ownEachMonth: 0
+          allMonths: 204920
+          later: 0
+          total: 204920
+          depreciation: 0
+          tco: 204920
+          until: 2029-12-01
+          months: 36
+          toClusters: 1210
+          servers: 0
+          isOnHosts: false
+          lacksNetwork: false
+          lacksLicences: true
+          forGrowth: 0
+        actions:
+          - "Now: Launch 16 × m6a.2xlarge and 5 × m6a.xlarge. This covers the 767 clusters of the first purchase period"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,636 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,115 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "By December 2027: Order 1 × m6a.xlarge. Fleet controller CPU runs out in March 2028, at 873 workload clusters. This amount also covers growth to 920 clusters (June 2028)"
           - "By December 2028: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,034 workload clusters. This amount also covers growth to 1,104 clusters (June 2029)"
         regionBlastRadius: 0.5
         redundancyGap: No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters.
@@ -498,27 +610,24 @@
         losses:
           site: No outage, but a shortfall of 8 vCPU at full load
           management-cluster: 350 clusters unmanaged, RTO 64 min; manual failover requires more hardware
-          region: 350 clusters down; other clusters stay managed
+          region: 50% down; no spare capacity to take over
         lasts: at 2,001 clusters
         next: Next management cluster
         obstacle: ""
-    selected: 3
+    selected: 1
     fleet: 700 workload clusters with 14,000 machines in 2 regions
     warnings:
-      - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters. Failover would take 2 management clusters with a reserve (+$2,503/month; +$113,132 in 3-year TCO).
+      - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters. With “Regional with failover” (+$2,498/month; +$161,280 in 3-year TCO, including growth), the others take over in about 64 min without new hardware, and also have the capacity for a lost region.
     missesRequirements: false
     failover:
-      text: Failover would take 2 management clusters with a reserve (+$2,503/month; +$113,132 in 3-year TCO).
-      changes:
-        survive: management-cluster
-        failoverReserve: auto
-    decision: Approve the selected design without failover capacity, and launch 16 × m6a.2xlarge.
+      survive: region
+    decision: Approve $177,538 through December 2029 for the selected design on AWS without failover capacity.
     excludedCosts:
       - "Not estimated: workload clusters, licenses, software support and staff."
     risks:
-      - The fleet may not follow the forecast. The TCO assumes 1,210 clusters by December 2029, when the amortized cost is $1,970/month higher.
-      - Prices are estimates, not quotes. They account for $374/month, or 11% of the amortized cost. Get quotes before you order.
-      - The load is estimated from benchmarks. Sizing determines $3,304/month, or 98% of the amortized cost. Confirm it with a scale test.
+      - The fleet may not follow the forecast. The TCO assumes 1,210 clusters by December 2029, when the amortized cost is $1,967/month higher.
+      - Estimated prices account for $377/month, or 11% of the amortized cost. Get quotes before you order.
+      - The load is estimated from benchmarks. Sizing determines $3,311/month, or 98% of the amortized cost. Confirm it with a scale test.
     openIssues:
       - Provisioning concurrency is unknown for AWS. Creation and upgrade times assume 10 machines at a time.
       - Monitor Argo CD application controller and repo server memory as you add clusters. The BOM budgets 45.1 GiB for Argo CD per management cluster, but users have reported up to 271 GiB. Usage depends on how much it caches per workload cluster and on repository size, which are not modeled.
@@ -689,7 +798,7 @@
             isDefault: true
     prices:
       - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices. Price dates: July 2024 to July 2026 (some sources give no date)."
-    recommendation: "Option D is selected: 2 management clusters in 2 regions, with a 3-year TCO of $177,305. It is sized for 700 workload clusters with 14,000 machines in 2 regions. Option A's 3-year TCO is $97,945 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option A, a region failure affects 100% of the fleet instead of 50%. Option B's 3-year TCO is $10,907 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option B, a region failure affects 100% of the fleet instead of 50%. Option C's 3-year TCO is $160,974 higher. Unlike the selected option, it has failover capacity."
+    recommendation: "Option B is selected: 2 management clusters in 2 regions, with a 3-year TCO of $177,538. It is sized for 700 workload clusters with 14,000 machines in 2 regions. Option A's 3-year TCO is $33,345 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option A, a region failure affects 100% of the fleet instead of 50%. Option C's 3-year TCO is $161,280 higher. Unlike the selected option, it has failover capacity. Option D's 3-year TCO is $10,880 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option D, a region failure affects 100% of the fleet instead of 50%. Option E's 3-year TCO is $27,379 higher."
   failure:
     - If a management cluster fails, recovery requires more hardware. If a zone or a region fails, the remaining hardware can manage the surviving clusters.
     - No outage, but a shortfall of 8 vCPU at full load
@@ -698,7 +807,7 @@
     - 350 clusters down; other clusters stay managed
   layouts:
     - If us-east-1 fails, 350 workload clusters go down.
-    - Regional, Single, Centralized and Hierarchical support the forecast of 1,210 clusters in December 2029.
+    - Regional costs 23% more than centralized, and failover adds 91% to that
   rollout: "Creating 700 clusters takes 6.8 h. This estimate is based on the largest management cluster, which manages 350 of them. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: control plane CPU (1.5 h) and the Cluster API v1.13 client rate limit (88 min). To fit the 8-hour upgrade window, upgrade 350 clusters at a time, with 700 surge machines. Time estimates assume that AWS provisions 10 machines at a time and takes 35 s per machine (range: 30 s to 40 s). You can change both values in Settings."
   steps:
     - "This plan has 2 management clusters. The largest manages 350 clusters and 7,000 machines. Regions: us-east-1 and eu-west-1."
@@ -756,46 +865,46 @@
 150 hosted control planes:
   plan:
     - "150 clusters and 900 machines need one management cluster: 72 × Standard_D16s_v5 and 6 × Standard_D8s_v5, totaling 1,200 vCPU and 4,800 GiB RAM. Well within all limits. Closest limit: 11,700 hosted control plane pods; a management cluster has failed at 34,320."
-    - This plan costs $46,619/month on Azure. Licenses are not included. Instances run in eastus2 (on demand).
+    - This plan costs $46,674/month on Azure. Licenses are not included. Instances run in eastus2 (on demand).
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
     - Control plane mc1,region-1,compute,3 × Standard_D8s_v5,2190,h,0.384,840.96,0.00,,eastus2,2026-06-18,high,karpenter-azure
-    - Control plane mc1,region-1,block storage,"premium-ssd-v2, capacity",282,GiB-month,0.08,22.56,0.00,,eastus2,undated,low,headroom
+    - Control plane mc1,region-1,block storage,"premium-ssd-v2, capacity",300,GiB-month,0.08,24.00,0.00,,eastus2,undated,low,headroom
     - Control plane mc1,region-1,block storage,"standard-ssd-e10, disk",3,disk-month,9.6,28.80,0.00,,eastus2,2026,high,azure-finops
     - Control plane mc1,region-1,load balancers and gateways,"network, load-balancer",730,h,0.025,18.25,0.00,,eastus2,undated,low,price-secondary
     - Control plane mc1,region-1,load balancers and gateways,"network, nat-gateway",730,h,0.045,32.85,0.00,,eastus2,undated,low,price-secondary
     - Control plane mc1,region-1,load balancers and gateways,"network, public-address",730,h,0.005,3.65,0.00,,eastus2,undated,low,price-secondary
     - Platform workers mc1,region-1,compute,3 × Standard_D8s_v5,2190,h,0.384,840.96,0.00,,eastus2,2026-06-18,high,karpenter-azure
-    - Platform workers mc1,region-1,block storage,"premium-ssd-v2, capacity",282,GiB-month,0.08,22.56,0.00,,eastus2,undated,low,headroom
+    - Platform workers mc1,region-1,block storage,"premium-ssd-v2, capacity",300,GiB-month,0.08,24.00,0.00,,eastus2,undated,low,headroom
     - Platform workers mc1,region-1,block storage,"standard-ssd-e10, disk",3,disk-month,9.6,28.80,0.00,,eastus2,2026,high,azure-finops
     - Hosted control planes mc1,region-1,compute,72 × Standard_D16s_v5,52560,h,0.768,40366.08,0.00,,eastus2,2026-06-18,high,karpenter-azure
-    - Hosted control planes mc1,region-1,block storage,"premium-ssd-v2, capacity",12312,GiB-month,0.08,984.96,0.00,,eastus2,undated,low,headroom
+    - Hosted control planes mc1,region-1,block storage,"premium-ssd-v2, capacity",12960,GiB-month,0.08,1036.80,0.00,,eastus2,undated,low,headroom
     - Hosted control planes mc1,region-1,block storage,"standard-ssd-e10, disk",72,disk-month,9.6,691.20,0.00,,eastus2,2026,high,azure-finops
     - Hosted control planes mc1,region-1,load balancers and gateways,"network, load-balancer",109500,h,0.025,2737.50,0.00,,eastus2,undated,low,price-secondary
     - 'data transfer,region-1,data transfer,"transfer, zone: etcd replication (region-1)",311.752316,GiB,0,0.00,0.00,,eastus2,2023-08,medium,azure-bandwidth'
     - 'data transfer,region-1,data transfer,"transfer, zone: cross-zone scrapes (region-1)",177.145749,GiB,0,0.00,0.00,,eastus2,2023-08,medium,azure-bandwidth'
-    - Total,,,,,,,46619.13,0.00,,,,,
+    - Total,,,,,,,46673.85,0.00,,,,,
   memo:
     title: Decision memo
     date: 2026-11-22
     options:
       - letter: a
-        name: Lowest cost
+        name: Single
         money:
-          atStart: 645730
+          atStart: 0
           ownAtStart: 0
-          eachMonth: 4571.1
-          lastMonth: 7764.8
-          amortizedMonthly: 21179
+          eachMonth: 46674
+          lastMonth: 79619
+          amortizedMonthly: 46674
           firstPeriod:
-            monthly: 4966.3
-            amortized: 22903
+            monthly: 50437
+            amortized: 50437
           ownEachMonth: 0
-          allMonths: 226360
-          later: 374680
-          total: 1246800
+          allMonths: 2304500
+          later: 0
+          total: 2304500
           depreciation: 0
-          tco: 1246800
+          tco: 2304500
           until: 2029-12-01
           months: 36
           toClusters: 259
@@ -805,7 +914,7 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Launch 6 × Standard_D8s_v5 and 78 × Standard_D16s_v5. This is sized for 164 clusters"
+          - "Now: Launch 6 × Standard_D8s_v5 and 78 × Standard_D16s_v5. This covers the 164 clusters of the first purchase period"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,459 vCPU and 520 public IP addresses (staying within 10 public IP addresses would require 52 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,459 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
           - "By June 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 164 workload clusters. This amount also covers growth to 180 clusters (December 2027)"
           - "By December 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 181 workload clusters. This amount also covers growth to 197 clusters (June 2028)"
@@ -824,22 +933,22 @@
         next: Next management cluster
         obstacle: ""
       - letter: b
-        name: Recommended
+        name: Several
         money:
           atStart: 0
           ownAtStart: 0
-          eachMonth: 46619
-          lastMonth: 79527
-          amortizedMonthly: 46619
+          eachMonth: 48844
+          lastMonth: 80907
+          amortizedMonthly: 48844
           firstPeriod:
-            monthly: 50378
-            amortized: 50378
+            monthly: 52608
+            amortized: 52608
           ownEachMonth: 0
-          allMonths: 2301900
+          allMonths: 2370400
           later: 0
-          total: 2301900
+          total: 2370400
           depreciation: 0
-          tco: 2301900
+          tco: 2370400
           until: 2029-12-01
           months: 36
           toClusters: 259
@@ -849,36 +958,80 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Launch 6 × Standard_D8s_v5 and 78 × Standard_D16s_v5. This is sized for 164 clusters"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,459 vCPU and 520 public IP addresses (staying within 10 public IP addresses would require 52 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,459 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
-          - "By June 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 164 workload clusters. This amount also covers growth to 180 clusters (December 2027)"
-          - "By December 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 181 workload clusters. This amount also covers growth to 197 clusters (June 2028)"
-          - "By June 2028: Order 9 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2028, at 198 workload clusters. This amount also covers growth to 216 clusters (December 2028)"
-          - "By December 2028: Order 10 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029, at 217 workload clusters. This amount also covers growth to 237 clusters (June 2029)"
-          - "By June 2029: Order 13 × Standard_D16s_v5 to replace 2 × Standard_D8s_v5. Hosted control plane node CPU runs out in July 2029, at 238 workload clusters. This amount also covers growth to 259 clusters (December 2029)"
+          - "Now: Launch 6 × Standard_D4s_v5, 6 × Standard_D8s_v5 and 80 × Standard_D16s_v5. This covers the 164 clusters of the first purchase period"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,494 vCPU and 522 public IP addresses (staying within 10 public IP addresses would require 53 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,494 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
+          - "By June 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 166 workload clusters. This amount also covers growth to 180 clusters (December 2027)"
+          - "By December 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 182 workload clusters. This amount also covers growth to 197 clusters (June 2028)"
+          - "By June 2028: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2028, at 200 workload clusters. This amount also covers growth to 216 clusters (December 2028)"
+          - "By December 2028: Order 10 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029, at 216 workload clusters. This amount also covers growth to 237 clusters (June 2029)"
+          - "By June 2029: Order 6 × Standard_D8s_v5 and 10 × Standard_D16s_v5 to replace 6 × Standard_D4s_v5. Hosted control plane node CPU runs out in July 2029, at 238 workload clusters. This amount also covers growth to 259 clusters (December 2029)"
         regionBlastRadius: 1
-        redundancyGap: No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
+        redundancyGap: No failover capacity. If a management cluster fails, 75 hosted control planes go down with it and must be restored from backups.
         managedAfter:
           - site
         losses:
-          site: No outage, but a shortfall of 368 vCPU at full load
-          management-cluster: 150 clusters down; restore from backup
+          site: No outage, but a shortfall of 384 vCPU at full load
+          management-cluster: 75 clusters down; restore from backup
+          region: 150 clusters down; restore from backup
+        lasts: at 705 clusters
+        next: Next management cluster
+        obstacle: ""
+      - letter: c
+        name: Several with failover
+        money:
+          atStart: 0
+          ownAtStart: 0
+          eachMonth: 90610
+          lastMonth: 154510
+          amortizedMonthly: 90610
+          firstPeriod:
+            monthly: 97881
+            amortized: 97881
+          ownEachMonth: 0
+          allMonths: 4471900
+          later: 0
+          total: 4471900
+          depreciation: 0
+          tco: 4471900
+          until: 2029-12-01
+          months: 36
+          toClusters: 259
+          servers: 0
+          isOnHosts: false
+          lacksNetwork: false
+          lacksLicences: true
+          forGrowth: 0
+        actions:
+          - "Now: Launch 12 × Standard_D8s_v5 and 156 × Standard_D16s_v5. This covers the 164 clusters of the first purchase period"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 16,486 vCPU and 522 public IP addresses (staying within 10 public IP addresses would require 53 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 16,486 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
+          - "By June 2027: Order 16 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 164 workload clusters. This amount also covers growth to 180 clusters (December 2027)"
+          - "By December 2027: Order 16 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 181 workload clusters. This amount also covers growth to 197 clusters (June 2028)"
+          - "By June 2028: Order 18 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2028, at 198 workload clusters. This amount also covers growth to 216 clusters (December 2028)"
+          - "By December 2028: Order 20 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029, at 217 workload clusters. This amount also covers growth to 237 clusters (June 2029)"
+          - "By June 2029: Order 26 × Standard_D16s_v5 to replace 4 × Standard_D8s_v5. Hosted control plane node CPU runs out in July 2029, at 238 workload clusters. This amount also covers growth to 259 clusters (December 2029)"
+        regionBlastRadius: 1
+        redundancyGap: No failover capacity. If a management cluster fails, 75 hosted control planes go down with it and must be restored from backups.
+        managedAfter:
+          - site
+        losses:
+          site: No outage, but a shortfall of 736 vCPU at full load
+          management-cluster: 75 clusters down; restore from backup
           region: 150 clusters down; restore from backup
         lasts: at 353 clusters
         next: Next management cluster
         obstacle: ""
-    selected: 1
+    selected: 0
     fleet: 150 workload clusters with 900 machines
     warnings:
       - No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
     missesRequirements: false
-    decision: "Approve the selected design without failover capacity, and launch 6 × Standard_D8s_v5 and 78 × Standard_D16s_v5. Growth requires another step by June 2027: order 8 × Standard_D16s_v5."
+    decision: Approve $2,304,539 through December 2029 for the selected design on Azure without failover capacity.
     excludedCosts:
       - "Not estimated: workload clusters, licenses, software support and staff."
     risks:
-      - The fleet may not follow the forecast. The TCO assumes 259 clusters by December 2029, when the amortized cost is $32,908/month higher.
-      - Prices are estimates, not quotes. They account for $3,822/month, or 8.2% of the amortized cost. Get quotes before you order.
-      - The load is estimated from benchmarks. Sizing determines $46,619/month, or 100% of the amortized cost. Confirm it with a scale test.
+      - The fleet may not follow the forecast. The TCO assumes 259 clusters by December 2029, when the amortized cost is $32,945/month higher.
+      - Estimated prices account for $3,877/month, or 8.3% of the amortized cost. Get quotes before you order.
+      - The load is estimated from benchmarks. Sizing determines $46,674/month, or 100% of the amortized cost. Confirm it with a scale test.
     openIssues:
       - Hosted control planes require 72 dedicated nodes. The node count is driven by cores. API load from their operators is not modeled. In a public report on 440 hosted clusters, API servers with 64 GiB ran out of memory.
       - Upgrading all hosted control planes at once starts 2,925 surge pods. The planned nodes can absorb this surge for all 150 control planes on a management cluster.
@@ -1052,7 +1205,7 @@
             isDefault: true
     prices:
       - "Price book: Azure (eastus2), on demand, with Headroom's default prices. Price dates: August 2023 to June 2026 (some sources give no date)."
-    recommendation: "Option B is selected: one management cluster, with a 3-year TCO of $2,301,853. It is sized for 150 workload clusters with 900 machines. Option A's 3-year TCO is $1,055,075 lower."
+    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $2,304,539. It is sized for 150 workload clusters with 900 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $65,830 higher. Option C's 3-year TCO is $2,167,335 higher."
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, the remaining hardware can manage the surviving clusters.
     - No outage, but a shortfall of 368 vCPU at full load
@@ -1060,7 +1213,7 @@
     - 150 clusters down; restore from backup
   layouts:
     - If the region fails, 150 workload clusters go down.
-    - Single, Sharded, Centralized, Regional and Hierarchical support the forecast of 259 clusters in December 2029.
+    - Several management clusters cost 3% more than one
   rollout: "Creating 150 clusters takes 3 h. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: estimated controller throughput (14 min) and control plane CPU (14 min). To fit the 8-hour upgrade window, upgrade 22 clusters at a time, with 22 surge machines. Time estimates assume that Azure provisions 10 machines at a time and takes 2 min per machine (range: 2 min to 5 min). You can change both values in Settings."
   steps:
     - This plan has 1 management cluster and 1 shard per management cluster. Each shard requires its own set of controllers in a separate namespace. CAPX cannot be sharded.
@@ -1113,4 +1266,4 @@
     - '{"name":"Oracle Cloud","book":"oci","moves":"The management plane moves to Oracle Cloud; traffic is priced as if the whole fleet did","changes":{"priceBook":"oci"},"commitment":"on-demand","isLeading":false}'
   next: 2
   workload: "A cluster with 6 nodes is well within all limits. With 180 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /21 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
-measured: "Typical error: 3.5% on our benchmarks, 19% on third-party measurements. The worst prediction is 3× too low on our benchmarks, and 38× too low on third-party measurements. The predicted range misses 2 of our 432 measurements that have one, and 8 of 68 from third parties."
+measured: "Typical error: 3.5% on our benchmarks, 19% on third-party measurements. The worst prediction is 3× too low on our benchmarks, and 38× too low on third-party measurements. The predicted range misses 2 of our 432 measurements that have one, and 10 of 70 from third parties."

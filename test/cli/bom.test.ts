@@ -48,7 +48,10 @@ describe.each([
 
   test("plan --format table shows the same totals as plan --format bom", () => {
     const hardware = ["Quantity", "Total vCPU", "Total RAM (GiB)", "Total disk (GiB)"].map(total);
-    expect(readRowNumbers(reports.plan, totalRow)).toEqual([...hardware, ...costs.filter(Boolean)]);
+    const today = readRowNumbers(reports.plan, "Required today");
+    // The first order differs only in its upfront cost.
+    if (totalRow !== "Required today") today.splice(hardware.length, 1, ...readRowNumbers(reports.plan, totalRow));
+    expect(today).toEqual([...hardware, ...costs.filter(Boolean)]);
   });
 
   test.each(Object.entries(reports))(

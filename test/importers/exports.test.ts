@@ -20,12 +20,12 @@ const headroom = async (args: string) =>
 
 describe("host lists", () => {
   test.each([
-    ["prism-v4-storage-only.json", {hosts: 2, cores: 32, memoryGiB: 503}, "does not fit"],
-    ["prism-v2-full-disks.json", {hosts: 4, diskTB: 4, diskPercent: 97}, "does not fit"],
+    ["prism-v4-storage-only.json", {hosts: 2, cores: 32, memoryGiB: 503}, "do not fit"],
+    ["prism-v2-full-disks.json", {hosts: 4, diskTB: 4, diskPercent: 97}, "do not fit"],
     [
       "prism-v4-page-array.json",
       {hosts: 4, cores: 32, memoryGiB: 503},
-      "fits on your existing hosts (disk space not checked)"
+      "even with one host down (N+1). Disk space was not checked"
     ]
   ])("%s", async (name, hosts, verdict) => {
     expect(readHosts(read(name))).toMatchObject(hosts);

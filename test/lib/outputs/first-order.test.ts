@@ -5,6 +5,7 @@ import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../src/lib/analyses/bom/bom.js";
 import {listPurchases} from "../../../src/lib/analyses/bom/purchases.js";
 import {forecastAnnualCosts} from "../../../src/lib/analyses/growth/annual-cost.js";
+import {approvePlan} from "../../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth} from "../../../src/lib/analyses/growth/forecast.js";
 import {getFirstOrder} from "../../../src/lib/analyses/growth/orders/pending.js";
 import {getOrder} from "../../../src/lib/analyses/growth/orders/schedule.js";
@@ -35,7 +36,7 @@ describe("the first order", () => {
 
   test("stays in the BOM CSV once it is approved", () => {
     const input: ScenarioInput = {hosts: "new", serverCount: ["5"]};
-    const result = forecast({...input, approved: createApproval(forecast(input))});
+    const result = forecast({...input, ...approvePlan(forecast(input))});
     const csv = formatBomAsCsv(buildBom(result.current), listPurchases(result.current, onprem, getFirstOrder(result)));
     expect(csvParse(csv.slice(1))[0]).toMatchObject({"Order quantity": "0", "Approved quantity": "5"});
   });

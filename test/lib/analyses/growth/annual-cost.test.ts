@@ -56,9 +56,9 @@ describe("annual cost forecast", () => {
     for (const {depreciation} of years) expect(depreciation).toBeCloseTo(12 * (month.plan - eachMonth.plan));
   });
 
-  test("reports each year's cluster count as of its last month", () => {
+  test("reports each year's cluster count at its end", () => {
     const {years} = forecast({...steady, clusters: 100, growthPercent: 20}, onprem);
-    expect(years.map(({clusters}) => clusters)).toEqual([11, 23, 35].map((at) => Math.round(100 * 1.2 ** (at / 12))));
+    expect(years.map(({clusters}) => clusters)).toEqual([12, 24, 36].map((at) => Math.round(100 * 1.2 ** (at / 12))));
   });
 
   test("is undefined without prices", () => {

@@ -42,7 +42,10 @@ function forEachMonthAndRegion(
   for (const {fleet, plan} of forecast.months) {
     const {lines} = buildBom(plan);
     for (const [index, {name}] of plan.scenario.regions.entries()) {
-      const rows = schedule.filter(({region, neededBy}) => region === name && neededBy <= fleet.date);
+      // The first order counts from the start, although its servers still have to ship.
+      const rows = schedule.filter(
+        ({region, month, neededBy}) => region === name && (!month || neededBy <= fleet.date)
+      );
       const need = {
         lines: lines.filter(({region}) => region === name || (region === "global" && index === 0)),
         servers: plan.cost?.hosts.find(({region}) => region === name)?.hosts.plan ?? 0
