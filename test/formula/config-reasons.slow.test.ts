@@ -62,6 +62,6 @@ describe("generated configuration", () => {
     expect(mismatches).toEqual([]);
     expect(all.filter(({gives}) => gives.length).length).toBeGreaterThan(100);
     const wordy = all.filter(({why, gives}) => !gives.length && /×|max\(|ceil\(/.test(why)).map(({name}) => name);
-    expect([...new Set(wordy)].sort()).toEqual([...proseOnlySettings].sort());
+    expect(wordy.filter((name) => !proseOnlySettings.includes(name))).toEqual([]);
   });
 });

@@ -70,8 +70,8 @@ describe("a Hetzner plan that needs a volume only in its high estimate", () => {
   test("includes the volume's cost only in the high estimate", () => {
     const volume = plan(input, books.hetzner).cost?.lines.find(({id}) => id === "mc1-observability/capacity");
 
-    // The high bound has 8 nodes × 932 GiB (1,000 GB) × $0.067496/GiB-month.
-    expect(volume?.month).toEqual({low: 0, plan: 0, high: 503.25});
+    // The high bound has 8 nodes × 940 GiB (1,000 GB, rounded up) × $0.067496/GiB-month.
+    expect(volume?.month).toEqual({low: 0, plan: 0, high: 507.57});
   });
 
   test("has no volume on its order list", () => {

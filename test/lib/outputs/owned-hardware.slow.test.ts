@@ -102,7 +102,9 @@ test("servers that the user lists are subtracted from the order", () => {
   expectAgreement(input);
   expect(servers?.owned).toBe(9);
   expect(Number(servers?.quantity) - Number(servers?.forGrowth)).toBe(Number(servers?.required) - 9);
-  expect(describeRequestedDecision(result, false)).toContain(`existing hardware: order ${servers?.quantity} servers`);
+  expect(describeRequestedDecision(result, false)).toContain(
+    `existing hardware on Nutanix: order ${servers?.quantity} servers`
+  );
 });
 
 test("running nodes are on the BOM, and are not ordered", () => {

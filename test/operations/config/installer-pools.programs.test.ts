@@ -93,8 +93,8 @@ describe("250 pods per node", () => {
 
   test("is set on every worker pool, and keeps other kubelet settings", () => {
     const fleet = create();
-    fleet.setClusterState("topology", 'md-0 workerConfig\nmetrics workerConfig {"podPidsLimit":4096}\n');
-    expect(fleet.run("./up.sh")).toMatchObject({status: 0, stderr: ""});
+    fleet.setClusterState("topology", 'md-0 workerConfig\nmetrics workerConfig {"podPidsLimit":4096}\n', "hub");
+    expect(fleet.run("./up.sh", {MANAGEMENT_CLUSTER_NAME: "hub"})).toMatchObject({status: 0, stderr: ""});
 
     const pools = "/spec/topology/workers/machineDeployments";
     expect(fleet.calls(/patch .*maxPods/).flatMap((call) => JSON.parse(call.slice(call.indexOf("[{"))))).toEqual([

@@ -209,7 +209,10 @@ function describeInstances(line: TraceableBomLine, fit: InstanceTypesChosenForBo
 }
 
 function describeBootDisk(item: string, minGiB: number, {catalog}: RateContext): SystemDisk {
-  return {item, sizeGiB: figure("Boot disk size", "GiB", diskSizeFormula(1, minGiB), getBootDiskGB(catalog))};
+  return {
+    item,
+    sizeGiB: figure("Boot disk size", "GiB", diskSizeFormula(1, minGiB, item !== "hosts"), getBootDiskGB(catalog))
+  };
 }
 
 const findVolume = (item: string, book: PriceBook) => book.volumes.find(({id}) => id === `${book.id}/${item}`);

@@ -62,7 +62,10 @@ export function chooseServerModel(machines: readonly TraceableBomLine[], pricing
   const rules = getServerPlacementRules(pricing);
   const values = {today, offer: describeOffer(size, pricing), terms: getTerms(pricing)};
   const hasDrives = branchOnNestedModelValues(values, ({today, offer, terms}) => {
-    const loads = [{start: 0, end: terms.lifetime, lines: first?.lines ?? today}];
+    const loads = [
+      ...(first ? [{start: 0, end: 0, lines: today}] : []),
+      {start: 0, end: terms.lifetime, lines: first?.lines ?? today}
+    ];
     return findCheapestWithOwned([offer], {...terms, loads, rules, pricing}).hasDrives;
   });
   return {size, hasDrives};

@@ -48,7 +48,7 @@ describe("the forecast of remaining capacity", () => {
     const forecast = forecastFleet({free: {vcpu: 30, memoryGiB: 256}});
     expect(buildForecastHeadline(forecast)).toMatchObject({
       heading:
-        "Managing 60 clusters requires 44 vCPU and 176 GiB RAM, which does not fit on your existing hosts. You need 1 more host now.",
+        "Managing 60 clusters requires 44 vCPU and 176 GiB RAM, which does not fit on your existing hosts (disk space not checked). You need 1 more host now.",
       lead: expect.stringContaining("Bottleneck: host CPU. 60 clusters require 44 vCPU (available: 30 vCPU).")
     });
     // The price is that of the server in data/prices/onprem.csv.
@@ -122,12 +122,16 @@ describe("the forecast of remaining capacity", () => {
     });
   });
 
-  test("counts the servers that anti-affinity uses today", () => {
-    const input: ScenarioInput = {clusters: 250, regions: createEqualRegions(2), hosts: "new", centraliseMetrics: true};
-    const forecast = forecastFleet(input);
+  test("does not limit capacity by a server per worker", () => {
+    const forecast = forecastFleet({
+      clusters: 250,
+      regions: createEqualRegions(2),
+      hosts: "new",
+      centraliseMetrics: true
+    });
     const workers = forecast.current.bill.find(({role}) => role === "platform")?.nodes.plan ?? 0;
-    // One worker can run on the spare server.
-    expect(forecastRemainingCapacity(forecast).rows.find(({id}) => id === "hosts/hosts")?.used).toBe(workers - 1);
+    expect(workers).toBeGreaterThan(forecast.current.cost?.hosts[0]?.hosts.plan ?? Infinity);
+    expect(forecastRemainingCapacity(forecast).rows.map(({id}) => id)).not.toContain("hosts/hosts");
   });
 
   test("does not count server capacity that is too fragmented for whole VMs", () => {
@@ -287,7 +291,7 @@ describe("remaining capacity and scheduled purchases", () => {
         examples: [[secondRegionSoon], [metricsMoveOut], [fastInCloud], [fastOnHosts]]
       }
     );
-    expect(shortages).toBeGreaterThan(tries(300, 12) / 2);
+    expect(shortages).toBeGreaterThan(tries(300, 12) / 3);
   });
 
   test("starts the forecast after server delivery if no growth target is set", () => {

@@ -56,7 +56,7 @@ describe("controller tuning", () => {
     const full = {clusters: 1_500, machines: 15_500, provider: "aws", platform: "cluster-api"} as const;
     expect(periods(full)).toEqual(["20m", "10m", "10m"]);
     expect(periods({...full, syncPeriodMin: 25})).toEqual(["25m", "25m", "25m"]);
-    expect(periods({clusters: 100, machines: 2_000, syncPeriodMin: 1})).toEqual(["4m", "1m", "1m"]);
+    expect(periods({clusters: 100, machines: 2_000, growthPercent: 0, syncPeriodMin: 1})).toEqual(["4m", "1m", "1m"]);
     expect(contextFor(full).plan.limits.filter(({status}) => status === "over")).toEqual([]);
   });
 

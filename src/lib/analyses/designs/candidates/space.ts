@@ -49,7 +49,9 @@ export function listPlacements(reserves: readonly FailoverReserve[], fleet: Flee
   const perProvider: ScenarioInput = isHybridFleet(scenario) ? {hybridManagement: "per-provider"} : {};
 
   return reserves.flatMap((reserve) => {
-    const isImplied = resolveFailoverReserve({...scenario, failoverReserve: "auto"}) === reserve;
+    // Across regions, "auto" can choose a standby at some counts, which would hide the spread reserve.
+    const canVary = scenario.survive === "management-cluster" && scenario.regions.length > 1;
+    const isImplied = !canVary && resolveFailoverReserve({...scenario, failoverReserve: "auto"}) === reserve;
     const failoverReserve = isImplied ? "auto" : reserve;
     if (resolveFailoverReserve({...scenario, failoverReserve}) !== reserve) return [];
     if (scenario.lockHardware) return [[{failoverReserve}]];
