@@ -29,6 +29,12 @@ describe("the first order", () => {
     expect(license).toMatchObject({required: 48, forGrowth: 8, quantity: 56});
   });
 
+  test("is not licensed again after its approval", () => {
+    const input: ScenarioInput = {clusters: 900, basis: "larger", platform: "rancher"};
+    const result = forecast({...input, ...approvePlan(forecast(input))});
+    expect(listPurchases(result.current, onprem, getFirstOrder(result)).map(({quantity}) => quantity)).toEqual([0, 0]);
+  });
+
   test("asks for servers after the three-month lead time", () => {
     const servers = getOrder(forecast({hosts: "new"}), 0).find(({kind}) => kind === "server");
     expect(servers).toMatchObject({orderBy: TODAY, neededBy: "2027-03-15"});

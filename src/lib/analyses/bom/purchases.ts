@@ -318,7 +318,9 @@ function listPlatformLicenses(
     const required = countUnits(id, plan, catalog);
     if (!required || !provisioned) return [];
 
-    const owned = countOwnedUnits(id, plan, catalog);
+    // An approved plan that adds no nodes needs no more licenses for them.
+    const covered = scenario.approved && firstOrder?.items.length === 0 ? firstOrder.licenses[id] : undefined;
+    const owned = Math.max(countOwnedUnits(id, plan, catalog), covered ?? 0);
     const missing = Math.max(0, required - owned);
     const quantity = Math.max(missing, (firstOrder?.licenses[id] ?? 0) - owned);
     const lines = isWorkload ? cost?.workloadLicenses?.lines : cost?.lines;
