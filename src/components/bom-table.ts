@@ -80,19 +80,16 @@ export function createBomExportButton(live: PlanRenderContext): HTMLElement {
   return createButton("Export BOM (CSV)", () => downloadBomCsv(live), "primary");
 }
 
-/**
- * Downloads the "Required today" BOM as CSV. If the first purchase might also include hardware for growth, it waits for
- * the growth forecast in order to list that cost.
- */
+/** Downloads the "Required today" BOM as CSV. It waits for the forecast, which adds servers and licenses for growth. */
 export async function downloadBomCsv(live: PlanRenderContext): Promise<void> {
   const [{formatBomWithPurchases}, forecast] = await Promise.all([
     import("./bill/csv.js"),
-    mayPrepurchaseHardwareForGrowth(live) ? ask("forecast", live.input, {channel: "export"}) : undefined
+    ask("forecast", live.input, {channel: "export"})
   ]);
-  const bom = buildBomInCurrency(live, live.currency, forecast?.addedPurchase);
+  const bom = buildBomInCurrency(live, live.currency, forecast.addedPurchase);
   downloadFile(
     formatDownloadFileName("bom", live.plan.scenario, "csv"),
-    formatBomWithPurchases(bom, live, forecast?.firstOrder),
+    formatBomWithPurchases(bom, live, forecast.firstOrder),
     "text/csv"
   );
 }

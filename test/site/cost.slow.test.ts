@@ -27,7 +27,9 @@ async function readTableAmounts(page: Page, name: string): Promise<Record<string
 async function moneyFigures(page: Page): Promise<number[]> {
   await waitUntilStable(page);
   const text = (await page.locator(".key-figures").locator("dt, dd > b, small").allTextContents()).join(" ");
-  const names = ["Upfront (CapEx)", "Monthly (OpEx)", "Amortized monthly", "3-year TCO", "P90 budget"];
+  // The amortized cost is omitted if it equals the monthly cost.
+  const amortized = text.includes("Amortized monthly") ? "Amortized monthly" : "Monthly (OpEx)";
+  const names = ["Upfront (CapEx)", "Monthly (OpEx)", amortized, "3-year TCO", "P90 budget"];
   for (const name of names) expect(text).toContain(name);
   return names.map((name) => amountIn(text.slice(text.indexOf(name))));
 }

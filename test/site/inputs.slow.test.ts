@@ -5,7 +5,7 @@ import {describe, expect, test} from "vitest";
 import {enter, openAll, openDrawer, readHeadline, settingsInAddress, visit} from "./browser.js";
 import {reload} from "./page-load.js";
 import {pruneRepeatedElements} from "./prune-repeated-elements.js";
-import {waitForCurrentResults} from "./rendering.js";
+import {revealSection, waitForCurrentResults} from "./rendering.js";
 import {findAxeViolations} from "./violations.js";
 
 const box = (page: Page, name: string) => page.getByRole("textbox", {name, exact: true});
@@ -161,6 +161,7 @@ describe("the Settings drawer", () => {
       residency: "eu"
     });
 
+    await revealSection(page, "layouts");
     await waitForCurrentResults(page);
     await pruneRepeatedElements(page);
     await page.evaluate(() => document.querySelector(".drawer")?.scrollTo(0, 0));

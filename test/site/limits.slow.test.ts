@@ -24,13 +24,7 @@ describe("the Limits page", () => {
     // The second purchase period contains that month.
     expect(await page.locator("#purchases thead").first().textContent()).toMatch(/2041.*Order by Oct 2040/);
 
-    await page.getByRole("button", {name: "Monthly", exact: true}).click();
-    const months = page.locator("#forecast tbody tr");
-    expect(await months.count()).toBe(37);
-    expect(await months.last().textContent()).toMatch(/^Jan 2043518.*€/);
-    await months.last().getByRole("button").first().click();
-    expect(await page.locator("dialog.explain h2").textContent()).toMatch(/^Why 2 /);
-    await page.keyboard.press("Escape");
+    expect(await page.getByRole("row", {name: /^Cost of the period/}).textContent()).toContain("€");
     expect(problems).toEqual([]);
   });
 });

@@ -51,14 +51,14 @@ function createCountInput(
   scenario: Scenario,
   message: HTMLElement
 ): HTMLElement {
-  const isChosen = findChosenServerCount(scenario.serverCount, region) !== undefined;
+  const chosen = findChosenServerCount(scenario.serverCount, region);
   const input = el("input", {
     type: "number",
     inputmode: "numeric",
-    class: `pool-count${isChosen ? " chosen" : ""}`,
+    class: `pool-count${chosen ? " chosen" : ""}`,
     min: "1",
     max: String(MAX_SERVER_COUNT),
-    value: String(owned + quantity),
+    value: String(chosen ?? owned + quantity),
     "aria-label": `Servers in ${region}`
   });
 
