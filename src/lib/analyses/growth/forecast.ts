@@ -1,7 +1,7 @@
 // Forecasts a growing fleet. It designs each purchase period, derives the orders from the designs, and adds up the
 // payments.
 
-import {greatest, pairs, range} from "d3-array";
+import {greatest, groups, least, pairs, range} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
 import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
 import {defineLazyProperties, lazy} from "../../common/engine/value.js";
@@ -248,13 +248,21 @@ function listRegionScaleOuts(ledger: Ledger): RegionScaleOut[] {
 /** Returns the plan warnings that growth introduces, except for quotas, each with the first month that has it. */
 function collectWarnings({current, months}: Ledger): ForecastWarning[] {
   const seenCodes = new Set([QUOTA_WARNING_CODE, ...listNotices(current).map(({code}) => code)]);
-  return months.slice(1).flatMap(({fleet: {month, date}, plan}) =>
-    listWarnings(plan).flatMap(({code, message}) => {
-      if (seenCodes.has(code)) return [];
-      seenCodes.add(code);
-      return {code, message, month, date};
-    })
-  );
+  const getSize = ({fleet}: GrowthForecastMonth) => fleet.machines;
+
+  return groups(months.slice(1), ({period}) => period).flatMap(([, inPeriod]) => {
+    // A period's hardware is fixed, so its months are searched only if one of its extremes has a new warning.
+    const extremes = [inPeriod[0], inPeriod.at(-1), least(inPeriod, getSize), greatest(inPeriod, getSize)];
+    if (!extremes.some((month) => month && listWarnings(month.plan).some(({code}) => !seenCodes.has(code)))) return [];
+
+    return inPeriod.flatMap(({fleet: {month, date}, plan}) =>
+      listWarnings(plan).flatMap(({code, message}) => {
+        if (seenCodes.has(code)) return [];
+        seenCodes.add(code);
+        return {code, message, month, date};
+      })
+    );
+  });
 }
 
 const QUOTA_WARNING_CODE = "quotas";

@@ -86,10 +86,23 @@ function listLoads(today: LinesByRegion, lifetime: number, pricing: PricingConte
   return [{start: 0, end: periods.length ? 0 : lifetime, lines: today}, ...periods];
 }
 
-const listFitting = (models: readonly string[], loads: readonly Pick<Load, "lines">[], pricing: PricingContext) =>
-  listOffers(pricing, models).filter(([offer]) =>
-    loads.every(({lines}) => lines.flat().every((line) => holdsVm(offer, line)))
+function listFitting(
+  models: readonly string[],
+  loads: readonly Pick<Load, "lines">[],
+  pricing: PricingContext
+): Shape[] {
+  // Most pools repeat in every management cluster and period.
+  const bySize = new Map(
+    loads
+      .flatMap(({lines}) => lines.flat())
+      .map((line) => [
+        [line.role, line.vcpu.plan, line.memoryGiB.plan, line.unsharedVcpu, line.storageGB.plan > 0].join(),
+        line
+      ])
   );
+  const distinct = [...bySize.values()];
+  return listOffers(pricing, models).filter(([offer]) => distinct.every((line) => holdsVm(offer, line)));
+}
 
 /** Returns the TCO in USD of a server model over the periods of `pricing`. Call it with the number evaluator. */
 export function computeServerTco(model: string, pricing: PricingContext): number {

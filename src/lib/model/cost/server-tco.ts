@@ -97,7 +97,7 @@ function listVms({setting}: Offer, {loads, pricing}: Problem): IdenticalVmGroup[
 }
 
 const listDriveOptions = (vms: readonly IdenticalVmGroup[][][]): boolean[] =>
-  vms.flat(2).some(({drivesGB}) => drivesGB) ? [false, true] : [false];
+  vms.some((loads) => loads.some((load) => load.some(({drivesGB}) => drivesGB))) ? [false, true] : [false];
 
 const hasCapacity = ({setting: {host}}: Offer): boolean => Math.min(host.cores, host.memoryGiB, host.diskGB) > 0;
 
