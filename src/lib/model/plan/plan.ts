@@ -65,7 +65,10 @@ export function buildTraceablePlan(
   const constraints = minCounts ? {...given, minCounts} : given;
 
   const resolved = resolveDesign(scenario, catalog, constraints);
-  const forecast = constraints.deployed ? undefined : lazy(() => listPeriodBills(scenario, catalog, constraints));
+  const forecast =
+    constraints.deployed || constraints.isFinal
+      ? undefined
+      : lazy(() => listPeriodBills(scenario, catalog, constraints));
   const pricing = constraints.isUnpriced ? undefined : createPricingContext(scenario, catalog, constraints, forecast);
   const {bill, ...priced} = price(resolved.design, resolved.demand, pricing);
 

@@ -101,7 +101,9 @@ export function createFleet(input: ScenarioInput, tables: Catalog, today: string
     planToday: cache((changes) =>
       current && !Object.keys(changes).length ? current : plan(applyChanges(input, changes), catalog)
     ),
-    planPeak: cache((changes) => plan({...withFleetSize(scenario, peak), ...changes}, catalog, {minCounts: {}}))
+    planPeak: cache((changes) =>
+      plan({...withFleetSize(scenario, peak), ...changes}, catalog, {minCounts: {}, isFinal: true})
+    )
   };
 }
 
