@@ -14,6 +14,7 @@ import {resolvePriceBookId} from "../src/lib/inputs/scenario/scenario.js";
 import {resolveForecastInputs} from "../src/lib/model/fleet/projection.js";
 import {getPlanHardwareTotals, plan} from "../src/lib/model/plan/plan.js";
 import {describePlanCost, formatPlanHeadline} from "../src/lib/notices/headline.js";
+import {describeManagementClusterCount} from "../src/lib/notices/summary.js";
 import {formatForecastReport} from "../src/lib/outputs/growth.js";
 import {buildPlanFile, formatDetailedBomCsv} from "../src/lib/outputs/plan.js";
 import {formatPlanReport} from "../src/lib/outputs/plan-text.js";
@@ -148,7 +149,8 @@ describe("consistency between outputs", () => {
       const unwrapped = formatPlanReport(planned, catalog).replaceAll("\n", " ");
       expect(describePlanCost(planned, catalog)).toContain(`${usd}/month`);
       expect(unwrapped).toContain(`${usd}/month`);
-      expect(unwrapped).toContain(formatPlanHeadline(planned, catalog));
+      expect(unwrapped).toContain(describeManagementClusterCount(planned));
+      expect(unwrapped).toMatch(new RegExp(`Required today +${planned.provisioned?.totals.instances.plan} `));
       expect(formatPlanHeadline(planned, catalog)).toContain(
         formatNumber(planned.provisioned?.orders[0]?.count.plan ?? Number.NaN)
       );

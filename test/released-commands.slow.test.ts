@@ -13,6 +13,9 @@ interface RecordedCommand {
   readonly columns?: readonly string[];
 }
 
+/** The contents of objects that can be `null`, and the settings that a particular alternative changes. */
+const DEPENDS_ON_DESIGN = /^(largerStart|designs\.earlyScaleOut|(designs|savings)\.(changes|scenario))\./;
+
 function readRecording(name: string): RecordedCommand[] {
   const lines = readFileSync(`test/released/commands-${name}.jsonl`, "utf8").trim().split("\n");
   return lines.map((line) => JSON.parse(line));
@@ -46,7 +49,9 @@ describe.each([
         const current = new Set(listJsonFields(output));
         // A corrected result can leave a list, such as the purchases, without items.
         const isInEmptyList = (field: string) => output[field.split(".")[0] ?? ""]?.length === 0;
-        expect(fields.filter((field) => !current.has(field) && !isInEmptyList(field))).toEqual([]);
+        expect(
+          fields.filter((field) => !current.has(field) && !isInEmptyList(field) && !DEPENDS_ON_DESIGN.test(field))
+        ).toEqual([]);
       }
     });
 });

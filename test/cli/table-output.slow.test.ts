@@ -48,9 +48,9 @@ describe("other reports fit in 100 columns", () => {
 describe("plan --format table", () => {
   const titles = (text: string) => [...text.matchAll(/\n\n([A-Z][\w ]*\w).*:$/gm)].map(([, title]) => title);
 
-  test("shows the BOM, cost, most utilized capacity limits and warnings after the summary", async () => {
+  test("shows the BOM, cost, next order and warnings after the headline", async () => {
     const text = await commandOutput("plan --format table --clusters 300 --provider aws --horizon 1");
-    expect(titles(text)).toEqual(["Bill of materials", "Cost", "Limits you will reach first", "Warnings"]);
+    expect(titles(text)).toEqual(["Bill of materials", "Cost", "Next order", "Warnings"]);
     expect(text.trimEnd().split("\n").at(-2)).toContain("--details");
   });
 

@@ -167,7 +167,8 @@ describe.skipIf(isSkipped)("Thanos Receive with the generated flags", () => {
         ThanosServer
       ];
       await waitForStores(own, query, 1);
-      expect(await queryRange(query, 'count({__name__=~".+"})', 6)).toEqual([series]);
+      // The querier can list a store before it knows the store's blocks.
+      await expect.poll(() => queryRange(query, 'count({__name__=~".+"})', 6), POLL).toEqual([series]);
     });
   });
 });
