@@ -47,7 +47,8 @@ const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
   {vmSizes: [ANY_VM_SIZE], tieredRetention: false}, // 9
   {}, // 10, release 0.4.0: see getVersion10FleetSize() and getVersion10Servers()
   {failoverReserve: "spread", minManagementClusters: 1, components: {"nkp-autoscaler": 0}}, // 11
-  {startsOnDelivery: true} // 12, release 0.5.0
+  {startsOnDelivery: true}, // 12, release 0.5.0
+  {} // 13, release 0.6.0
 ];
 
 /**
