@@ -28,6 +28,7 @@ import type {Explanation} from "./lib/model/base/explanation.js";
 import {getOverridablePriceIds} from "./lib/model/cost/pricing.js";
 import {withDate} from "./lib/model/fleet/calendar.js";
 import {findFieldThatSpecifiesGrowth} from "./lib/model/fleet/projection.js";
+import {planBom} from "./lib/model/plan/bom-plan.js";
 import {plan as planFleet} from "./lib/model/plan/plan.js";
 import {findUnusableHardwareChoice} from "./lib/model/plan/unusable-hardware.js";
 import {findUnknownQuotaName} from "./lib/notices/open-quotas.js";
@@ -133,7 +134,7 @@ export function planJson(scenario: ScenarioInput = {}, options: PlanOptions = {}
  */
 export function explain(scenario: ScenarioInput, path: string): Explanation {
   const {input, priced} = prepareScenario(scenario);
-  return explainPlanOrFailureValue(planFleet(input, priced), priced, path);
+  return explainPlanOrFailureValue(planBom(input, priced), priced, path);
 }
 
 /**
@@ -158,7 +159,8 @@ export function risk(scenario: ScenarioInput, options: RiskOptions = {}): PlanRi
 }
 
 /**
- * Returns the bill of materials for today's fleet, with one row per node pool, bucket or other cost.
+ * Returns the bill of materials, with one row per node pool, bucket or other cost. It is sized for today's fleet, or
+ * with `sizedFor: "first-order"` for growth through the first purchase period, as on the site.
  *
  * @param scenario The inputs that differ from the defaults.
  * @throws Error if an input is invalid. The message names the field and the values it accepts.
@@ -167,7 +169,7 @@ export function risk(scenario: ScenarioInput, options: RiskOptions = {}): PlanRi
  */
 export function bom(scenario: ScenarioInput = {}): BomRow[] {
   const {input, priced} = prepareScenario(scenario);
-  return toBomRows(planFleet(input, priced));
+  return toBomRows(planBom(input, priced));
 }
 
 /**
@@ -231,7 +233,7 @@ export function sweep<Key extends keyof ScenarioInput>(
 
   return points.map(({varied, input, priced}) => ({
     ...(varied as Required<Pick<ScenarioInput, Key>>),
-    ...toSweepRow(planFleet(input, priced))
+    ...toSweepRow(planBom(input, priced))
   }));
 }
 

@@ -5,8 +5,9 @@ import {buildExportedGrowthForecast} from "../lib/analyses/growth/exported-forec
 import {formatCount} from "../lib/common/text/format.js";
 import {withErrorPrefix} from "../lib/common/text/parse.js";
 import {applyOverrides} from "../lib/inputs/scenario/overrides/apply.js";
-import {specifiesGrowth} from "../lib/model/fleet/projection.js";
-import {listManagementClusterDemands, plan, targetConfigFilesAtManagementCluster} from "../lib/model/plan/plan.js";
+import {specifiesGrowth, withFleetSize} from "../lib/model/fleet/projection.js";
+import {getInputs, planBom} from "../lib/model/plan/bom-plan.js";
+import {listManagementClusterDemands, targetConfigFilesAtManagementCluster} from "../lib/model/plan/plan.js";
 import {type VersionsToValidateAgainst, validateFlagsAndServiceAccounts} from "../operations/config/check/check.js";
 import type {ConfigAndAlertGenerationInputs, TargetComponentVersions} from "../operations/config/context.js";
 import {diffConfigFiles, generateConfigFiles} from "../operations/config/files.js";
@@ -48,7 +49,7 @@ export async function runConfigCommand(call: CliInvocation): Promise<PartialComm
   const input = await buildScenarioFromFlagsAndFiles(call);
   const tables = io.loadConfigTables();
   const catalog = applyOverrides(call.catalog, input);
-  const fleetPlan = plan(input, command.check === undefined ? await call.loadPricedCatalog(input) : catalog);
+  const fleetPlan = planBom(input, command.check === undefined ? await call.loadPricedCatalog(input) : catalog);
   printIgnoredInputs(fleetPlan, io);
   const ids = listManagementClusterDemands(fleetPlan).map(({id}) => id);
   const {managementCluster: requestedId} = command;
@@ -59,7 +60,7 @@ export async function runConfigCommand(call: CliInvocation): Promise<PartialComm
   const clusterPlan = targetConfigFilesAtManagementCluster(fleetPlan, id ?? fleetPlan.selectedClusterId);
 
   const growthSummary = specifiesGrowth(input)
-    ? buildExportedGrowthForecast(fleetPlan.scenario, await call.loadPricedCatalog(input), today)
+    ? buildExportedGrowthForecast(getInputs(fleetPlan), await call.loadPricedCatalog(input), today)
     : undefined;
   const actions = growthSummary?.actions.map((action) => formatActionWithDeadlineAndReason(action, today)) ?? [];
   const versions = resolveTargetComponentVersions(clusterPlan.scenario, parseVersionFlags(command, tables), tables);
@@ -78,7 +79,7 @@ export async function runConfigCommand(call: CliInvocation): Promise<PartialComm
   const files = command.only ? generateSizingOnlyConfigFiles(context) : generateConfigFiles(context, optionalParts);
   const notices = listNotices(command, context);
   const managementCluster = clusterPlan.selectedClusterId;
-  const {scenario} = clusterPlan;
+  const scenario = withFleetSize(clusterPlan.scenario, getInputs(clusterPlan));
   return {
     output: formatJsonOutput({schema: "headroom.config/1", versions, scenario, managementCluster, notices, files})
   };

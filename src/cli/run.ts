@@ -1,7 +1,5 @@
 // Dispatches a parsed command to its handler, and implements the plan, explain, compare and risk commands.
 
-import {buildBom} from "../lib/analyses/bom/bom.js";
-import {listPurchases} from "../lib/analyses/bom/purchases.js";
 import {comparePlansOnAllMetrics, type NamedPlanToCompare} from "../lib/analyses/compare/compare.js";
 import {explainPlanValueInAnyLayout} from "../lib/analyses/designs/candidates/explain.js";
 import {toPlanV2} from "../lib/analyses/explain/released-plan.js";
@@ -20,8 +18,9 @@ import {formatAddress} from "../lib/inputs/scenario/address.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {formatScenarioQuery} from "../lib/inputs/scenario/link.js";
 import {completeScenario} from "../lib/inputs/scenario/scenario.js";
+import {deriveBomPlan, getInputs, getTodaysPlan, planBom} from "../lib/model/plan/bom-plan.js";
 import {type Plan, plan} from "../lib/model/plan/plan.js";
-import {formatBomAsCsv} from "../lib/outputs/bom.js";
+import {formatBomWithPurchases} from "../lib/outputs/bom.js";
 import {formatPlanComparisonCsv, formatPlanDiffPullRequestComment} from "../lib/outputs/compare.js";
 import {formatPlanComparisonReport} from "../lib/outputs/compare-text.js";
 import {formatExplanationJson, formatExplanationTree} from "../lib/outputs/explanation.js";
@@ -97,21 +96,23 @@ export async function runCliCommand(
 
 async function runPlan(call: CliInvocation): Promise<PartialCommandResult> {
   const {input, catalog} = await loadScenarioAndPricedCatalog(call);
-  const planned = plan(input, catalog);
-  if (call.command.format !== "table" && call.command.format !== "json") printIgnoredInputs(planned, call.files);
-  await printWhetherExistingNodesSuffice(planned, catalog, call.files);
-  const failure = describeTriggeredFailOnConditions([{plan: planned}], catalog, call);
-  return {output: formatPlanOutput(planned, input, catalog, call), over: failure};
+  const current = plan(input, catalog);
+  if (call.command.format !== "table" && call.command.format !== "json") printIgnoredInputs(current, call.files);
+  await printWhetherExistingNodesSuffice(current, catalog, call.files);
+  const failure = describeTriggeredFailOnConditions([{plan: current}], catalog, call);
+  return {output: formatPlanOutput(current, input, catalog, call), over: failure};
 }
 
 function formatPlanOutput(
-  planned: Plan,
+  current: Plan,
   input: ScenarioInput,
   catalog: Catalog,
   {command, files, today}: CliInvocation
 ): string {
   const {format, neededBy, details} = command;
-  if (format === "json") return formatPlanJson(planned, catalog, simulateCostPercentiles(planned, catalog), today);
+  if (format === "json") return formatPlanJson(current, catalog, simulateCostPercentiles(current, catalog), today);
+
+  const planned = deriveBomPlan(current);
   if (format === "csv")
     return formatDetailedBomCsv(
       planned,
@@ -121,11 +122,11 @@ function formatPlanOutput(
     );
   if (format === "bom") {
     const forecast = forecastGrowth(input, catalog, today);
-    const bom = buildBom(planned, {addedPurchase: findExtraHostPurchase(planned, forecast.money)});
-    return formatBomAsCsv(bom, listPurchases(planned, catalog, getFirstOrder(forecast)));
+    const addedPurchase = findExtraHostPurchase(planned, forecast.money);
+    return formatBomWithPurchases(planned, catalog, {addedPurchase, firstOrder: getFirstOrder(forecast)});
   }
   if (format === "storage" || format === "network") {
-    const plans = listPlansToExport(planned, forecastGrowth(input, catalog, today));
+    const plans = listPlansToExport(forecastGrowth(input, catalog, today));
     if (format === "network") return formatNetworkCsv(plans, catalog);
 
     const {fioOptions} = files.loadHealthCheckTables();
@@ -139,7 +140,7 @@ function formatPlanOutput(
 
 async function runExplain(call: CliInvocation): Promise<PartialCommandResult> {
   const {input, catalog} = await loadScenarioAndPricedCatalog(call);
-  const planned = plan(input, catalog);
+  const planned = planBom(input, catalog);
   printIgnoredInputs(planned, call.files);
   const explanation = explainPlanValueInAnyLayout(planned, catalog, call.command.positionals[0] ?? "");
   const text =
@@ -157,9 +158,9 @@ async function runCompare(call: CliInvocation): Promise<PartialCommandResult> {
     const input = call.withFlags(saved);
     await printOverrideNotices(input, call, `${file}: `);
     const pricedCatalog = await call.loadPricedCatalog(input);
-    const planned = plan(input, pricedCatalog);
+    const planned = planBom(input, pricedCatalog);
     printIgnoredInputs(planned, call.files, `${file}: `);
-    const growthSummary = buildExportedGrowthForecast(planned.scenario, pricedCatalog, today);
+    const growthSummary = buildExportedGrowthForecast(getInputs(planned), pricedCatalog, today);
     const {money} = forecastGrowth(input, pricedCatalog, today);
     plans.push({
       name: saved.name || file,
@@ -170,7 +171,11 @@ async function runCompare(call: CliInvocation): Promise<PartialCommandResult> {
     });
   }
 
-  const failure = describeTriggeredFailOnConditions(plans.slice(-1), catalog, call);
+  const failure = describeTriggeredFailOnConditions(
+    plans.slice(-1).map((compared) => ({plan: getTodaysPlan(compared.plan)})),
+    catalog,
+    call
+  );
   if (command.format === "table") return {output: `${formatPlanComparisonReport(plans)}\n`, over: failure};
   if (command.format === "markdown")
     return {
@@ -180,7 +185,7 @@ async function runCompare(call: CliInvocation): Promise<PartialCommandResult> {
   if (command.format === "csv")
     return {output: `${formatPlanComparisonCsv(plans, catalog).trimEnd()}\n`, over: failure};
 
-  const scenarios = plans.map(({name, plan}) => ({name, scenario: plan.scenario, cost: plan.cost?.month}));
+  const scenarios = plans.map(({name, plan}) => ({name, scenario: getInputs(plan), cost: plan.cost?.month}));
   return {
     output: formatJsonOutput({schema: "headroom.compare/1", scenarios, rows: comparePlansOnAllMetrics(plans)}),
     over: failure

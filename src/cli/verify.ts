@@ -4,6 +4,7 @@ import {escapeMarkdown, joinParagraphs} from "../lib/common/text/format.js";
 import {withErrorPrefix} from "../lib/common/text/parse.js";
 import {wrapText} from "../lib/common/text/terminal.js";
 import {formatMessage} from "../lib/inputs/catalog/messages.js";
+import {planBom} from "../lib/model/plan/bom-plan.js";
 import {plan} from "../lib/model/plan/plan.js";
 import {describeAssumedScenarioSettings} from "../operations/health-check/assumptions.js";
 import {buildFioCommand, parseFioResults} from "../operations/health-check/fio.js";
@@ -74,7 +75,7 @@ export async function runVerifyCommand(call: CliInvocation): Promise<PartialComm
     command.madeBy === undefined
       ? undefined
       : await readScenarioFromFile(command.madeBy, `${formatFlagAsTyped("madeBy", command)} ${command.madeBy}`, call);
-  const baseline = saved && plan(saved, await call.loadPricedCatalog(saved));
+  const baseline = saved && planBom(saved, await call.loadPricedCatalog(saved));
   const {limits} = measured;
   const isDetected =
     measurements.snapshot !== undefined ||

@@ -1,4 +1,4 @@
-// Renders the BOM table with its deltas from the baseline, and exports it. The Overview and the BOM page share it.
+// Renders the BOM table with its deltas from the baseline. The Overview and the BOM page share it.
 
 import {
   ALREADY_PAID_BOM_LINE_ID,
@@ -23,19 +23,22 @@ import type {OverviewPageGrowthForecast} from "../lib/analyses/queries/overview.
 import {type Currency, formatCurrencyAmount} from "../lib/common/text/currency.js";
 import {formatCount, formatNumber} from "../lib/common/text/format.js";
 import {getOwnedHardware} from "../lib/inputs/scenario/approval.js";
+import type {Scenario} from "../lib/inputs/scenario/fields.js";
 import {GLOBAL_REGION} from "../lib/inputs/scenario/parse.js";
 import {hasExistingHostInventory} from "../lib/model/cost/existing-hosts.js";
 import {listOwnedServers} from "../lib/model/cost/owned-servers.js";
-import {hasOwnedPools} from "../lib/model/plan/existing-design.js";
 import {describeServersToOrder} from "../lib/notices/headline.js";
 import {renderDeltaFromBaseline, renderMoneyDeltaFromBaseline} from "./delta.js";
-import {createButton, dimElementWhenStale, type ElementChild, el, type UpdatablePageSection} from "./dom.js";
-import {downloadFile, formatDownloadFileName} from "./files.js";
+import {dimElementWhenStale, type ElementChild, el, type UpdatablePageSection} from "./dom.js";
 import {patchChildren} from "./patch.js";
 import {renderOnPremisesHardwareInputs} from "./server-controls.js";
-import {type BackgroundCalculationResult, buildBomInCurrency, type PlanRenderContext} from "./state/live-plan.js";
+import {
+  type BackgroundCalculationResult,
+  buildBomInCurrency,
+  dimUntilServerIsChosen,
+  type PlanRenderContext
+} from "./state/live-plan.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "./table.js";
-import {ask} from "./workers/ask.js";
 
 /** The current and baseline plans that the BOM table compares, with their forecasts once those are available. */
 export interface CurrentAndBaselinePlans {
@@ -43,17 +46,21 @@ export interface CurrentAndBaselinePlans {
   readonly baseline: PlanRenderContext;
   readonly forecast?: BackgroundCalculationResult<OverviewPageGrowthForecast> | undefined;
   readonly baselineForecast?: BackgroundCalculationResult<OverviewPageGrowthForecast> | undefined;
-  /** The text beside the BOM's total, such as "First order". */
-  readonly totalNote?: string;
 }
 
 /**
- * Returns whether the plan buys servers or starts from existing hardware. Only then can the first order differ from the
- * plan's upfront cost, so other plans' BOMs need not wait for the growth forecast.
+ * Returns whether the upfront payment can differ from the plan's own upfront cost, because the user already has some of
+ * the hardware, or because the BOM leaves out the servers for growth. Other BOMs need not wait for the forecast.
  */
-export function mayPrepurchaseHardwareForGrowth({plan}: PlanRenderContext): boolean {
+export function needsForecastForUpfront({plan}: PlanRenderContext): boolean {
   const {cost, scenario} = plan;
-  return Boolean(cost?.upfront.plan || getOwnedHardware(scenario)) || hasExistingHostInventory(scenario);
+  return (scenario.sizedFor === "today" && Boolean(cost?.upfront.plan)) || hasPaidHardware(scenario);
+}
+
+function hasPaidHardware(scenario: Scenario): boolean {
+  return (
+    Boolean(getOwnedHardware(scenario)) || hasExistingHostInventory(scenario) || listOwnedServers(scenario).length > 0
+  );
 }
 
 /**
@@ -64,34 +71,13 @@ export function buildCurrentAndBaselineBoms({live, baseline, forecast, baselineF
   before: Bom;
 } {
   const getAddedPurchase = (plan: PlanRenderContext, from?: BackgroundCalculationResult<OverviewPageGrowthForecast>) =>
-    mayPrepurchaseHardwareForGrowth(plan) || from?.value.addedPurchase?.capacity
-      ? from?.value.addedPurchase
-      : undefined;
+    needsForecastForUpfront(plan) ? from?.value.addedPurchase : undefined;
   const bom = buildBomInCurrency(live, live.currency, getAddedPurchase(live, forecast));
   const isBaseline = baseline.input === live.input;
   return {
     bom,
     before: isBaseline ? bom : buildBomInCurrency(baseline, live.currency, getAddedPurchase(baseline, baselineForecast))
   };
-}
-
-/** Creates a button that downloads the BOM as a CSV file. */
-export function createBomExportButton(live: PlanRenderContext): HTMLElement {
-  return createButton("Export BOM (CSV)", () => downloadBomCsv(live), "primary");
-}
-
-/** Downloads the "Required today" BOM as CSV. It waits for the forecast, which adds servers and licenses for growth. */
-export async function downloadBomCsv(live: PlanRenderContext): Promise<void> {
-  const [{formatBomWithPurchases}, forecast] = await Promise.all([
-    import("./bill/csv.js"),
-    ask("forecast", live.input, {channel: "export"})
-  ]);
-  const bom = buildBomInCurrency(live, live.currency, forecast.addedPurchase);
-  downloadFile(
-    formatDownloadFileName("bom", live.plan.scenario, "csv"),
-    formatBomWithPurchases(bom, live, forecast.firstOrder),
-    "text/csv"
-  );
 }
 
 /** Creates the Overview's BOM section with one row per tier. */
@@ -168,9 +154,8 @@ export function renderBomTable(view: CurrentAndBaselinePlans, by: BomGrouping): 
   const isAmortized = [total, totalBefore].some(({amortized, monthly}) => amortized !== monthly);
   const costs = costColumns.filter((column) => isUsed(column) && (isAmortized || column.key !== "amortized"));
   const added = sumBomLines(bom.lines.filter(({id}) => isFirstOrderLineId(id)));
-  const isFirstOrder = bom.lines.some(({id, upfront}) => upfront && isFirstOrderLineId(id));
   const isForecastCurrent = forecast?.input === live.input;
-  const awaitsForecast = "forecast" in view && mayPrepurchaseHardwareForGrowth(live);
+  const awaitsForecast = "forecast" in view && needsForecastForUpfront(live);
 
   /**
    * Renders a row's hardware, disk target and cost cells. Clicking a number shows its formula.
@@ -187,7 +172,8 @@ export function renderBomTable(view: CurrentAndBaselinePlans, by: BomGrouping): 
       const isTotalUpfront = column.key === "upfront" && condition === "";
       const path = condition === undefined || (condition === "" && added[column.key]) ? "" : column.path(condition);
       const element = renderNumberCell(values[column.key], baseline[column.key], path, column, currency);
-      return isTotalUpfront && awaitsForecast ? dimElementWhenStale(element, isForecastCurrent) : element;
+      if (isTotalUpfront && awaitsForecast) return dimElementWhenStale(element, isForecastCurrent);
+      return currency ? dimUntilServerIsChosen(element, live) : element;
     };
     return [hardware.map((column) => cell(column)), targets, costs.map((column) => cell(column, bom.currency))];
   };
@@ -231,18 +217,10 @@ export function renderBomTable(view: CurrentAndBaselinePlans, by: BomGrouping): 
     costs.map(heading)
   );
   const totalLabel = el("th", {scope: "row"}, "Total");
-  const note = view.totalNote ?? (isFirstOrder ? "Today; upfront for the first order" : nameBomScope(live));
-  const totalNote = el("td", {class: "optional", colspan: by === "line" && "2"}, note);
-  const totalRow = el("tr", "", totalLabel, totalNote, renderFigures(total, totalBefore, "", createEmptyCells(2)));
-  const reserve = forecast && renderReserveRow(forecast.value, head.cells.length);
+  const spacer = el("td", {class: "optional", colspan: by === "line" && "2"});
+  const totalRow = el("tr", "", totalLabel, spacer, renderFigures(total, totalBefore, "", createEmptyCells(2)));
 
-  const table = el(
-    "table",
-    "",
-    el("thead", "", head),
-    el("tbody", "", rows, removedRows),
-    el("tfoot", "", totalRow, reserve && dimElementWhenStale(reserve, isForecastCurrent))
-  );
+  const table = el("table", "", el("thead", "", head), el("tbody", "", rows, removedRows), el("tfoot", "", totalRow));
   return makeFocusableWhenScrollable(
     el("div", {class: `table bom by-${by}`, role: "region", "aria-label": "Bill of materials"}, table)
   );
@@ -329,12 +307,6 @@ function createEmptyCells(count: number): HTMLElement[] {
   return Array.from({length: count}, () => el("td", "optional"));
 }
 
-function renderReserveRow({reserve}: OverviewPageGrowthForecast, columns: number): HTMLElement | undefined {
-  if (!reserve) return undefined;
-  const text = `First order (covers growth to ${reserve.until}): ${reserve.hardware}`;
-  return el("tr", "reserve", el("td", {colspan: String(columns)}, text));
-}
-
 /** Renders the footnote below the BOM table: the servers to order, and then the `notes`. */
 export function renderBomFootnote({plan, catalog}: PlanRenderContext, notes: ElementChild): HTMLElement {
   const {provisioned, cost} = plan;
@@ -350,9 +322,4 @@ export function renderBomFootnote({plan, catalog}: PlanRenderContext, notes: Ele
 
 /** Returns whether the upfront cost is unknown, because only the forecast subtracts what the user has. */
 export const awaitsUpfront = ({plan: {scenario}}: PlanRenderContext, forecast: object | undefined): boolean =>
-  !forecast &&
-  (Boolean(getOwnedHardware(scenario)) || hasExistingHostInventory(scenario) || listOwnedServers(scenario).length > 0);
-
-/** Names the BOM's hardware. Running and approved nodes can be more than today's fleet requires. */
-export const nameBomScope = ({plan}: PlanRenderContext): string =>
-  getOwnedHardware(plan.scenario) || hasOwnedPools(plan) ? "In the plan today" : "Required today";
+  !forecast && hasPaidHardware(scenario);

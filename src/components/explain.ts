@@ -16,6 +16,7 @@ import {
 } from "../lib/inputs/scenario/link.js";
 import {findOverridableScenarioEntry} from "../lib/inputs/scenario/overrides/targets.js";
 import type {Explanation} from "../lib/model/base/explanation.js";
+import {getInputs} from "../lib/model/plan/bom-plan.js";
 import type {Plan} from "../lib/model/plan/plan.js";
 import {downloadFile, formatDownloadFileName} from "./files.js";
 import {createOverrideEditor} from "./override-editor.js";
@@ -78,11 +79,14 @@ export function createPlanDownloadButton(
     if (!plan || !catalog) return;
     try {
       const query = appendQueryParameters(
-        formatScenarioQuery(plan.scenario, catalog),
+        formatScenarioQuery(getInputs(plan), catalog),
         extractPageSpecificQueryParams(readQuery())
       );
       const link = location.origin + location.pathname + formatAddress(query);
-      downloadFile(formatDownloadFileName(fileKind, plan.scenario, extension), await buildContent(plan, catalog, link));
+      downloadFile(
+        formatDownloadFileName(fileKind, getInputs(plan), extension),
+        await buildContent(plan, catalog, link)
+      );
       message.textContent = "";
     } catch (error) {
       message.textContent = `Download failed: ${getErrorMessage(error)}.`;

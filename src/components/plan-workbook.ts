@@ -1,5 +1,6 @@
 // Creates the button that downloads a plan's workbook. The code that builds the workbook is loaded on demand.
 
+import {getInputs} from "../lib/model/plan/bom-plan.js";
 import {createPlanDownloadButton} from "./explain.js";
 import {readQuery} from "./state/address.js";
 import {getTodayIsoDate} from "./state/today.js";
@@ -12,9 +13,9 @@ export function createWorkbookDownloadButton(): HTMLElement {
     const [{buildPlanWorkbook}, {forecastGrowthWithP90Budget}, budget] = await Promise.all([
       import("../lib/outputs/workbooks.js"),
       import("../lib/analyses/risk/budget.js"),
-      ask("budget", plan.scenario)
+      ask("budget", getInputs(plan))
     ]);
-    const forecast = forecastGrowthWithP90Budget(plan.scenario, catalog, getTodayIsoDate(), readQuery(), budget);
+    const forecast = forecastGrowthWithP90Budget(getInputs(plan), catalog, getTodayIsoDate(), readQuery(), budget);
     return buildPlanWorkbook(plan, forecast, link);
   });
 }

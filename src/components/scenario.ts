@@ -19,6 +19,7 @@ import {createChangesFromBaselineBar} from "./scenario/baseline-strip.js";
 import {createSettingsDrawer} from "./scenario/drawer.js";
 import {createFileMenu} from "./scenario/file-menu.js";
 import {readQuery} from "./state/address.js";
+import {onProvisionalPlanSettled} from "./state/live-plan.js";
 import {fetchPriceBook, loadCatalogWithPrices} from "./state/prices.js";
 import {writeBrowserStorage} from "./state/storage.js";
 import {ScenarioStore} from "./state/store.js";
@@ -70,6 +71,7 @@ export function createScenarioInput(
     document.documentElement.classList.toggle("has-link-message", linkProblems.hasChildNodes());
   }
 
+  const notifyCells = () => root.dispatchEvent(new Event("input", {bubbles: true}));
   store.on("change", async () => {
     const {value} = store;
     dimStaleResultElements();
@@ -82,8 +84,9 @@ export function createScenarioInput(
       const subject = `The ${priceBookLabels[resolvePriceBookId(value)]} prices`;
       if (value === store.value && reportLoadFailure(error, subject)) return;
     }
-    if (value === store.value) root.dispatchEvent(new Event("input", {bubbles: true}));
+    if (value === store.value) notifyCells();
   });
+  onProvisionalPlanSettled(store, notifyCells);
   root.addEventListener("input", (event) => event.target !== root && event.stopImmediatePropagation());
   syncStoreWithUrl(store, fallback);
   listenForUndo(store);

@@ -11,7 +11,7 @@ import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {formatScenarioFile} from "../lib/inputs/scenario/file.js";
 import type {ScenarioChanges} from "../lib/inputs/scenario/forms/form.js";
 import {formatScenarioQuery, parseScenarioQuery} from "../lib/inputs/scenario/link.js";
-import {scaleTierPresets} from "../lib/inputs/scenario/scale-tiers.js";
+import {newPlanSettings, scaleTierPresets} from "../lib/inputs/scenario/scale-tiers.js";
 import {inferScenarioFromHealthCheckFiles} from "../operations/detected-scenario.js";
 import {
   detectMeasurementFileFormat,
@@ -93,7 +93,7 @@ export function createHealthCheckFileInput(tables: HealthCheckDefinitions, catal
     const message = `The plan now matches your fleet: ${size.join(", ")}.`;
     const linked = readLinkedPlan(catalog);
     if (!linked) {
-      replaceScenarioAndResetBaseline(detected, message);
+      replaceScenarioAndResetBaseline({...detected, ...newPlanSettings}, message);
       return;
     }
     const resets = snapshotInput.value.snapshot && {...clusterSpecificResets, ...reduceToFirstRegion(linked)};

@@ -28,7 +28,7 @@ describe("the Layouts page", () => {
     const {page} = await visit(`pages/layouts?${twoRegions}`, {folded: true});
     await waitForCurrentResults(page);
     const row = page.locator("[data-layout=failover]");
-    const readMonthly = () => row.locator("[data-label='Monthly today']").textContent();
+    const readMonthly = () => row.locator("[data-label='Monthly']").textContent();
     const before = await readMonthly();
 
     await page.evaluate("void (Worker.prototype.postMessage = () => {})");

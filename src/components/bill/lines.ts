@@ -1,4 +1,4 @@
-// Renders the BOM page's table and the controls that select its scope and grouping.
+// Renders the BOM page's line items, and what the node pool table leaves out.
 
 import {explainPlanOrBomNumberAtPath} from "../../lib/analyses/bom/explain.js";
 import {type BomGrouping, groupBom} from "../../lib/analyses/bom/groups.js";
@@ -8,12 +8,10 @@ import {describeRegionsUsingDefaultPrices} from "../../lib/notices/cost-notices.
 import {estimatesSeriesCount} from "../../lib/notices/demand-notices.js";
 import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../../lib/notices/existing-host-fit.js";
 import {type CurrentAndBaselinePlans, renderBomFootnote, renderBomTable} from "../bom-table.js";
-import {createSegmentedControl, dimElementWhenStale, el} from "../dom.js";
+import {createSegmentedControl, el, type UpdatablePageSection} from "../dom.js";
 import {registerDisplayedPlan} from "../explain.js";
-import {buildBomInCurrency} from "../state/live-plan.js";
-import {dimIfGrowthBomIsStale} from "./headline.js";
+import {buildBomInCurrency, dimUntilServerIsChosen, type PlanRenderContext} from "../state/live-plan.js";
 import {renderPrerequisites} from "./prerequisites.js";
-import {type DisplayedBom, updateBomDisplayOptions} from "./selection.js";
 
 const PLAN_NAME = "bom";
 
@@ -23,39 +21,36 @@ const bomGroupingLabels: Readonly<Record<BomGrouping, string>> = {
   line: "All line items"
 };
 
-export function createBomTimeframeToggle({scope, reserveLabel}: DisplayedBom): HTMLElement {
-  if (!reserveLabel) return el("span", "");
-  const options = {today: "Required today", reserve: reserveLabel};
-  return createSegmentedControl("Hardware to show", options, scope, (next) => updateBomDisplayOptions({scope: next}));
+/** Creates the table of line items, with the control that groups its rows. */
+export function createBomLineItems(): UpdatablePageSection<CurrentAndBaselinePlans> {
+  const table = el("div", {"data-plan": PLAN_NAME});
+  let grouping: BomGrouping = "line";
+  let shown: CurrentAndBaselinePlans | undefined;
+
+  const control = createSegmentedControl("Group the BOM", bomGroupingLabels, grouping, (next) => {
+    grouping = next;
+    for (const button of control.querySelectorAll("button")) button.ariaPressed = String(button.value === next);
+    if (shown) show(shown);
+  });
+
+  function show(view: CurrentAndBaselinePlans): void {
+    shown = view;
+    registerDisplayedPlan(view.live.plan, view.live.catalog, PLAN_NAME, explainPlanOrBomNumberAtPath);
+    table.replaceChildren(renderBomTable(view, grouping));
+  }
+
+  return {element: el("div", "", el("div", "section-head", el("span", "actions", control)), table), show};
 }
 
-export function createBomGroupingControl({grouping}: DisplayedBom): HTMLElement {
-  return createSegmentedControl("Group the BOM", bomGroupingLabels, grouping, (next) =>
-    updateBomDisplayOptions({grouping: next})
-  );
-}
-
-export function renderBomLineItems(shown: DisplayedBom): HTMLElement {
-  const {view, scope, grouping} = shown;
-  registerDisplayedPlan(view.live.plan, view.live.catalog, PLAN_NAME, explainPlanOrBomNumberAtPath);
-
-  const note = "Monthly costs apply at this fleet size. The rest of this page describes today's fleet.";
-  const footnote = scope === "reserve" && el("p", "footnote", note);
-  return dimIfGrowthBomIsStale(el("div", {"data-plan": PLAN_NAME}, renderBomTable(view, grouping), footnote), shown);
-}
-
-/** Renders what the node pool table lacks: the BOM's other items, the hardware to reserve and the notes. */
-export function renderRestOfBom(view: CurrentAndBaselinePlans): HTMLElement {
-  const {live, forecast} = view;
+/** Renders what the node pool table lacks: the BOM's other items and the notes. */
+export function renderRestOfBom(live: PlanRenderContext): HTMLElement {
   const {plan, catalog, currency} = live;
   const poolLineIds = new Set(listPoolRows(plan, catalog).flatMap(({lineIds}) => lineIds));
   const bom = buildBomInCurrency(live, currency);
   const others = groupBom({...bom, lines: bom.lines.filter(({id}) => !poolLineIds.has(id))}, "tier")
     .filter(({amortized}) => amortized)
     .map(({name, amortized}) => `${name}, ${formatCurrencyAmount(amortized, currency)}`);
-  const reserve = forecast?.value.reserve;
-  const reserveText =
-    reserve && el("p", "", el("b", "", `First order (covers growth to ${reserve.until}): `), `${reserve.hardware}.`);
+  const otherItems = el("p", "", el("b", "", "Other items (amortized monthly): "), `${others.join("; ")}.`);
 
   const existingHosts = checkExistingHostCapacity(plan, catalog);
   const notes = [
@@ -69,8 +64,7 @@ export function renderRestOfBom(view: CurrentAndBaselinePlans): HTMLElement {
   return el(
     "div",
     "rest-of-bom",
-    others.length > 0 && el("p", "", el("b", "", "Other items (amortized monthly): "), `${others.join("; ")}.`),
-    reserveText && dimElementWhenStale(reserveText, forecast.input === live.input),
+    others.length > 0 && dimUntilServerIsChosen(otherItems, live),
     renderBomFootnote(live, notes.join(" ")),
     renderPrerequisites(plan)
   );

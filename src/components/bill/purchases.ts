@@ -17,7 +17,7 @@ import {formatLongDate} from "../../lib/common/text/dates.js";
 import {formatCount, formatList, formatNumber} from "../../lib/common/text/format.js";
 import {FULLEST_RESOURCE_HEADING, formatPurchaseCost, getPurchasesTitle} from "../../lib/outputs/purchases.js";
 import {createCostOrQuotaOverrideInput} from "../amount-input.js";
-import type {CurrentAndBaselinePlans} from "../bom-table.js";
+import {type CurrentAndBaselinePlans, needsForecastForUpfront} from "../bom-table.js";
 import {dimElementWhenStale, type ElementChild, el, type UpdatablePageSection} from "../dom.js";
 import {patchChildren} from "../patch.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
@@ -26,9 +26,11 @@ import {renderServerInputs, renderServerPriceInput} from "./server-inputs.js";
 
 export type PurchaseTableState = Pick<CurrentAndBaselinePlans, "live" | "forecast">;
 
-/** Lists today's purchases. Those for growth come from the latest forecast, which can lag behind the inputs. */
+/** Lists the BOM's purchases. The latest forecast adds what the user has or approved, and can lag behind the inputs. */
 export function listDisplayedPurchases({live, forecast}: PurchaseTableState): Purchase[] {
-  return listPurchases(live.plan, live.catalog, forecast?.value.firstOrder);
+  const isUsable =
+    forecast?.input === live.input || needsForecastForUpfront(live) || live.plan.scenario.sizedFor === "today";
+  return listPurchases(live.plan, live.catalog, isUsable ? forecast?.value.firstOrder : undefined);
 }
 
 /** @param buysServers Selects the plans that this table is for. It is empty for other plans. */

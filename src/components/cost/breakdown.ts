@@ -11,11 +11,11 @@ import {FLEET_WIDE_COST_GROUP_ID, roundPreservingTotal} from "../../lib/model/co
 import {getCostCategoryLabel} from "../../lib/model/cost/pricing.js";
 import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../../lib/notices/existing-host-fit.js";
 import {describeCostOnSharedHosts} from "../../lib/notices/headline.js";
-import {mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
+import {needsForecastForUpfront} from "../bom-table.js";
 import {renderMoneyDeltaFromBaseline} from "../delta.js";
 import {createSegmentedControl, dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {renderInlineStackedBar} from "../meter.js";
-import type {PlanRenderContext} from "../state/live-plan.js";
+import {dimUntilServerIsChosen, type PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber} from "../table.js";
 import {type MoneyTableRow, renderMoneyTable} from "./amount-table.js";
 import {buildCurrentAndBaselineCostBoms, type CostPagePlansAndForecasts} from "./view.js";
@@ -37,7 +37,8 @@ const columns: Readonly<Record<BomCostColumnKey, {heading: string; lineField: st
 };
 
 export function renderCostByBomTierSection(view: CostPagePlansAndForecasts): HTMLElement {
-  return el("div", "", el("div", "section-head", el("h2", "", "Cost by tier")), bomBreakdown(view, "tier"));
+  const table = dimUntilServerIsChosen(bomBreakdown(view, "tier"), view.live);
+  return el("div", "", el("div", "section-head", el("h2", "", "Cost by tier")), table);
 }
 
 export function renderCostBreakdownWithGroupBy(view: CostPagePlansAndForecasts): HTMLElement {
@@ -55,7 +56,7 @@ export function renderCostBreakdownWithGroupBy(view: CostPagePlansAndForecasts):
     );
   };
   render();
-  return root;
+  return dimUntilServerIsChosen(root, view.live);
 }
 
 /**
@@ -98,7 +99,7 @@ function bomBreakdown(view: CostPagePlansAndForecasts, by: "tier" | "region"): H
         values[key] ? text : "–",
         renderMoneyDeltaFromBaseline(values[key], baseline?.[key] ?? 0, currency)
       ];
-      const needsForecast = key === "upfront" && (!path || values === total) && mayPrepurchaseHardwareForGrowth(live);
+      const needsForecast = key === "upfront" && (!path || values === total) && needsForecastForUpfront(live);
       return needsForecast ? dimElementWhenStale(el("span", "", cell), forecast?.input === live.input) : cell;
     });
 

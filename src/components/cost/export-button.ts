@@ -1,6 +1,7 @@
 // Exports a table of amounts as it is on screen, in the display currency.
 
 import {type CsvCell, formatCsv} from "../../lib/common/text/format.js";
+import {getInputs} from "../../lib/model/plan/bom-plan.js";
 import {createButton} from "../dom.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
@@ -17,7 +18,7 @@ export function createTableCsvExportButton(
       ...Object.fromEntries(headings.map((heading, column) => [heading, cells[column]])),
       Currency: currency.code
     }));
-    const name = formatDownloadFileName(title.replaceAll(" ", "-"), plan.scenario, "csv");
+    const name = formatDownloadFileName(title.replaceAll(" ", "-"), getInputs(plan), "csv");
     downloadFile(name, formatCsv([...headings, "Currency"], records), "text/csv");
   };
   return Object.assign(createButton("Export CSV", exportTable), {ariaLabel: `Export CSV: ${title}`});

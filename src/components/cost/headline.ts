@@ -14,9 +14,10 @@ import {estimateWorkloadControlPlaneFees} from "../../lib/model/cost/workload-fe
 import {describePlanCost} from "../../lib/notices/headline.js";
 import {describeProblemForLead} from "../../lib/notices/summary.js";
 import {describeWorkloadLicenses} from "../../lib/notices/workload-licenses.js";
-import {mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
+import {needsForecastForUpfront} from "../bom-table.js";
 import {dimElementWhenStale, el} from "../dom.js";
-import type {PlanRenderContext} from "../state/live-plan.js";
+import {renderSizedFor} from "../sized-for.js";
+import {dimUntilServerIsChosen, type PlanRenderContext} from "../state/live-plan.js";
 import {buildCurrentAndBaselineCostBoms, type CostPagePlansAndForecasts} from "./view.js";
 
 /** Renders the payments that the Overview also leads with, as in "The management plane costs $3,072/month on AWS". */
@@ -33,7 +34,9 @@ export function renderCostPageHeading(view: CostPagePlansAndForecasts): HTMLElem
   const format = (amount: number) => formatCurrencyAmount(amount, live.currency);
   const payments = `${upfront ? `${format(upfront)} upfront and ` : ""}${format(monthly)}/month`;
   const heading = el("span", "", `The management plane costs ${payments} ${hosting}`);
-  return mayPrepurchaseHardwareForGrowth(live) ? dimElementWhenStale(heading, forecast?.input === live.input) : heading;
+  return needsForecastForUpfront(live)
+    ? dimElementWhenStale(heading, forecast?.input === live.input)
+    : dimUntilServerIsChosen(heading, live);
 }
 
 export function renderCostLeadParagraph(live: PlanRenderContext): HTMLElement {
@@ -50,6 +53,7 @@ export function renderCostLeadParagraph(live: PlanRenderContext): HTMLElement {
     "span",
     "",
     problem && el("b", "warning", `${convertDollarAmountsInText(problem, currency)} `),
+    renderSizedFor(live),
     [describeScope(live), ...(licenses ? [`${licenses}.`] : []), ...terms, ...rate].join(" ")
   );
 }

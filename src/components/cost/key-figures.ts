@@ -11,11 +11,11 @@ import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatTcoLabel, getHostingTermMonths, sumOneTimeCosts} from "../../lib/model/cost/cost.js";
 import {getPurchasedServerCount} from "../../lib/model/plan/plan.js";
 import {describeOnPremisesCharges} from "../../lib/notices/headline.js";
-import {awaitsUpfront, mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
+import {awaitsUpfront, needsForecastForUpfront} from "../bom-table.js";
 import {renderMoneyDeltaFromBaseline} from "../delta.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {renderLicenseNote} from "../license-note.js";
-import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
+import {type BackgroundCalculationResult, dimUntilServerIsChosen, type PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber} from "../table.js";
 import {buildCurrentAndBaselineCostBoms, type CostPagePlansAndForecasts} from "./view.js";
 
@@ -37,7 +37,7 @@ export function renderCostKeyFigures(
   ];
 
   // No single plan explains an upfront payment that includes servers for growth.
-  const added = mayPrepurchaseHardwareForGrowth(live) ? forecast?.value?.addedPurchase : undefined;
+  const added = needsForecastForUpfront(live) ? forecast?.value?.addedPurchase : undefined;
   const upfront = awaitsUpfront(live, forecast)
     ? keyFigure("Upfront (CapEx)", "…", "")
     : keyFigure(
@@ -46,10 +46,10 @@ export function renderCostKeyFigures(
         added?.paid?.remainder ?? describeUpfront(live, added?.name)
       );
 
-  return el(
+  const figures = el(
     "dl",
     "key-figures",
-    mayPrepurchaseHardwareForGrowth(live) ? dimElementWhenStale(upfront, isCurrent) : upfront,
+    needsForecastForUpfront(live) ? dimElementWhenStale(upfront, isCurrent) : upfront,
     keyFigure("Monthly (OpEx)", amount("monthly", "cost.eachMonth.plan"), describeMonthly(live)),
     total.amortized !== total.monthly &&
       keyFigure(
@@ -60,6 +60,7 @@ export function renderCostKeyFigures(
     dimElementWhenStale(tcoFigure(view), isCurrent),
     dimElementWhenStale(budgetFigure(live, budget), budget?.input === live.input)
   );
+  return dimUntilServerIsChosen(figures, live);
 }
 
 function keyFigure(name: string, value: ElementChild, ...notes: ElementChild[]): HTMLElement {

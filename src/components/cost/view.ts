@@ -2,7 +2,7 @@
 
 import type {Bom} from "../../lib/analyses/bom/bom.js";
 import type {CostForecast} from "../../lib/analyses/growth/annual-cost.js";
-import {mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
+import {needsForecastForUpfront} from "../bom-table.js";
 import {type BackgroundCalculationResult, buildBomInCurrency, type PlanRenderContext} from "../state/live-plan.js";
 
 /**
@@ -27,11 +27,7 @@ export function buildCurrentAndBaselineCostBoms({
   baselineForecast
 }: CostPagePlansAndForecasts): {bom: Bom; before: Bom} {
   const build = (plan: PlanRenderContext, result: CostPagePlansAndForecasts["forecast"]) =>
-    buildBomInCurrency(
-      plan,
-      live.currency,
-      mayPrepurchaseHardwareForGrowth(plan) ? result?.value?.addedPurchase : undefined
-    );
+    buildBomInCurrency(plan, live.currency, needsForecastForUpfront(plan) ? result?.value?.addedPurchase : undefined);
   const bom = build(live, forecast);
   return {bom, before: baseline.input === live.input ? bom : build(baseline, baselineForecast)};
 }

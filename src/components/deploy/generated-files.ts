@@ -1,6 +1,7 @@
 // Shows the generated configuration files, their notices and the settings that they change.
 
 import {sort} from "d3-array";
+import {getInputs} from "../../lib/model/plan/bom-plan.js";
 import {targetConfigFilesAtManagementCluster} from "../../lib/model/plan/plan.js";
 import type {ConfigFile, ConfigSettingWithRationale} from "../../operations/config/config-file.js";
 import type {ConfigAndAlertGenerationInputs} from "../../operations/config/context.js";
@@ -46,7 +47,7 @@ export function createConfigZipDownloadButton(
 ): HTMLElement {
   const download = () =>
     downloadFile(
-      formatDownloadFileName("config", context.plan.scenario, "zip"),
+      formatDownloadFileName("config", getInputs(context.plan), "zip"),
       zipConfigFiles(files),
       "application/zip"
     );

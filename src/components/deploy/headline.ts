@@ -1,11 +1,13 @@
 // Renders the Deploy page's heading and lead paragraph.
 
+import {type PlanRenderContext} from "../state/live-plan.js";
 import {formatCount, formatScaleTierName} from "../../lib/common/text/format.js";
 import {getRowById} from "../../lib/inputs/catalog/lookup.js";
 import type {Catalog, OperationsTables} from "../../lib/inputs/catalog/tables.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import {describeInfeasibility} from "../../lib/notices/headline.js";
 import {el} from "../dom.js";
+import {renderSizedFor} from "../sized-for.js";
 
 /** Formats the Deploy page's heading, such as "Roll out 6 management clusters in 12 weeks". */
 export function formatDeployPageHeading({management, tier}: Plan, {stepLists}: OperationsTables): string {
@@ -14,8 +16,9 @@ export function formatDeployPageHeading({management, tier}: Plan, {stepLists}: O
   return `Roll out ${formatCount(management.clusters, "management clusters")}${duration ? ` in ${duration}` : ""}`;
 }
 
-export function renderDeployLeadParagraph(plan: Plan, catalog: Catalog): HTMLElement {
+export function renderDeployLeadParagraph(live: PlanRenderContext): HTMLElement {
+  const {plan, catalog} = live;
   const problem = describeInfeasibility(plan, catalog);
   const source = `The schedule follows the NKP scaling guide's recommendations for the ${formatScaleTierName(plan.tier.id)} scale tier, using this plan's numbers.`;
-  return el("span", "", problem && el("b", "", `${problem} `), source);
+  return el("span", "", problem && el("b", "", `${problem} `), renderSizedFor(live), source);
 }

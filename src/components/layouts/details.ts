@@ -29,7 +29,7 @@ export function renderLayoutCostDifferenceTable(result: BackgroundCalculationRes
   const {input, catalog, currency, value} = result;
   const shown = value.rows.filter(hasPrice);
   const options = shown.map((row) => {
-    const plan = getLiveFleet(result).planToday(row.changes);
+    const plan = getLiveFleet(result).planBom(row.changes);
     const isUnique = shown.every((other) => other === row || other.name !== row.name);
     return {
       id: plan.management.layout,

@@ -7,6 +7,7 @@ import {evaluateAsNumbers} from "../../lib/common/engine/value.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {describeManagementClusters, isInfeasible} from "../../lib/notices/headline.js";
 import {dimElementWhenStale, el} from "../dom.js";
+import {renderSizedFor} from "../sized-for.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import type {ComparisonResult} from "./table.js";
 
@@ -22,11 +23,13 @@ export function renderLayoutsHeading(live: PlanRenderContext, result: Comparison
 }
 
 /** Renders the plan's management clusters and its worst region failure. */
-export function renderLayoutsLeadParagraph({plan, catalog}: PlanRenderContext): HTMLElement {
+export function renderLayoutsLeadParagraph(live: PlanRenderContext): HTMLElement {
+  const {plan, catalog} = live;
   const losses = evaluateAsNumbers(() => computeBlastRadiusPerFailureDomain(plan, catalog));
   return el(
     "span",
     "",
+    renderSizedFor(live),
     `This plan has ${describeManagementClusters(plan, catalog)}. `,
     el("span", isInfeasible(plan) ? "warning" : "", describeWorstRegionFailure(plan, losses, catalog))
   );

@@ -13,7 +13,7 @@ import {formatTcoChange, hasPrice, listLabels, listUsedParts} from "../../lib/ou
 import {createApplyButton} from "../designs/apply-button.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {renderInlineStackedBar} from "../meter.js";
-import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
+import {type BackgroundCalculationResult, dimUntilServerIsChosen, type PlanRenderContext} from "../state/live-plan.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {makeFocusableWhenScrollable} from "../table.js";
 
@@ -32,7 +32,7 @@ export const pickComparison = (named: ComparisonResult, ranked: ComparisonResult
   ranked && (!named || named.input === ranked.input) ? ranked : named;
 
 /**
- * Renders one row per layout. The rows and today's costs are always those of `live`. The other columns come from a
+ * Renders one row per layout. The rows and the monthly costs are always those of `live`. The other columns come from a
  * worker, and are dimmed or blank until it has caught up.
  */
 export function renderLayoutTable(live: PlanRenderContext, result: ComparisonResult): HTMLElement {
@@ -63,7 +63,7 @@ export function renderLayoutTable(live: PlanRenderContext, result: ComparisonRes
     design.upfront > 0 && el("small", "", `${formatUsd(design.upfront)} upfront`)
   ];
 
-  const headings = [`${tco} by tier`, "Monthly today", tco, "If a management cluster fails", "If a region fails"];
+  const headings = [`${tco} by tier`, "Monthly", tco, "If a management cluster fails", "If a region fails"];
   const renderRow = (layout: Layout) => {
     const row = priced.find(({id}) => id === layout.id);
     const later = (render: (row: PricedLayout) => ElementChild, blank = "") =>
@@ -73,7 +73,7 @@ export function renderLayoutTable(live: PlanRenderContext, result: ComparisonRes
         hasPrice(row) && renderBar(row),
         row.verdict && el("small", "warning", convertDollarAmountsInText(row.verdict, currency))
       ]),
-      formatUsd(layout.monthly),
+      dimUntilServerIsChosen(el("span", "", formatUsd(layout.monthly)), live),
       later((row) => (hasPrice(row) ? renderTco(row) : "–"), "…"),
       later(({clusterFailure}) => renderFailure(clusterFailure)),
       later(({regionFailure}) => renderFailure(regionFailure))

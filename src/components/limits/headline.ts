@@ -13,6 +13,7 @@ import {buildQuotaTableRows} from "../../lib/notices/open-quotas.js";
 import {listNotices} from "../../lib/notices/plan-notices.js";
 import {el} from "../dom.js";
 import {formatLimitChartLabel} from "../limits.js";
+import {renderSizedFor} from "../sized-for.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 
 /** Formats the Limits page's heading, such as "Closest limit: VMs per Prism Central, 60% used". */
@@ -23,7 +24,8 @@ export function formatLimitsPageHeading({plan, catalog}: PlanRenderContext): str
   return `${subject}: ${lowerFirst(formatLimitChartLabel(nearest))}, ${formatPercent(nearest.utilisation)} used`;
 }
 
-export function renderLimitsLeadParagraph({plan, catalog}: PlanRenderContext): HTMLElement {
+export function renderLimitsLeadParagraph(live: PlanRenderContext): HTMLElement {
+  const {plan, catalog} = live;
   const {nearest} = summarizeMostUtilizedLimit(plan.limits, catalog);
   const flags = listNotices(plan).find(({code}) => code === "flags-needed")?.message;
   const text = [
@@ -31,7 +33,7 @@ export function renderLimitsLeadParagraph({plan, catalog}: PlanRenderContext): H
     nearest && describeHeadroom(nearest, plan),
     flags
   ];
-  return el("span", "", text.filter(Boolean).join(" "), " ", quotaWarning(plan, catalog));
+  return el("span", "", renderSizedFor(live), text.filter(Boolean).join(" "), " ", quotaWarning(plan, catalog));
 }
 
 function describeHeadroom({usable, capacity, unit, status, label}: EvaluatedCapacityLimit, {scenario}: Plan): string {

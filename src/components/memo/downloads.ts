@@ -32,8 +32,8 @@ export function createMemoDownloadButtons(
     (await import("../../lib/outputs/workbooks.js")).buildSingleSheetWorkbook("Decision memo", await cells());
   const listOptions = async () => {
     const options = (await loadLayouts())?.rows.filter(hasPrice).map(({name, changes}) => {
-      const {current, money} = forecastGrowth(applyChanges(input, changes), catalog, memo.date);
-      return {name, plan: current, catalog, money};
+      const {plan, money} = forecastGrowth(applyChanges(input, changes), catalog, memo.date);
+      return {name, plan, catalog, money};
     });
     return options ?? memo.options;
   };

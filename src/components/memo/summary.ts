@@ -11,16 +11,12 @@ import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {describeOnPremisesCharges} from "../../lib/notices/headline.js";
 import {describeWorkloadLicenses} from "../../lib/notices/workload-licenses.js";
-import {
-  awaitsUpfront,
-  buildCurrentAndBaselineBoms,
-  mayPrepurchaseHardwareForGrowth,
-  nameBomScope
-} from "../bom-table.js";
+import {awaitsUpfront, buildCurrentAndBaselineBoms, needsForecastForUpfront} from "../bom-table.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {renderLicenseNote} from "../license-note.js";
 import {isCurrentScenario} from "../page-scenario.js";
-import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
+import {renderSizedFor} from "../sized-for.js";
+import {type BackgroundCalculationResult, dimUntilServerIsChosen, type PlanRenderContext} from "../state/live-plan.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {syncInputWithUrl} from "../state/url-parameters.js";
 import {renderExplainableNumber} from "../table.js";
@@ -43,7 +39,7 @@ export function renderMemoSummary({memo, selected, forecast, isPreview}: Decisio
   const summary = summarizeSelectedPlan(memo.options, memo.fleet, catalog, memo.selected);
 
   return dimElementWhenStale(
-    el("div", "", warnings, el("p", selected.obstacle ? "finding" : "", summary)),
+    el("div", "", warnings, el("p", selected.obstacle ? "finding" : "", summary, " ", renderSizedFor(forecast))),
     isCurrentScenario(input) && !isPreview
   );
 }
@@ -56,7 +52,7 @@ export function renderMemoKeyFigures(
 ): HTMLElement {
   const {currency, input, plan} = live;
   const forecast = state?.forecast;
-  const {money, reserve, addedPurchase} = forecast?.value ?? {};
+  const {money, addedPurchase} = forecast?.value ?? {};
   const isForecastCurrent = forecast?.input === input;
   const {lines} = buildCurrentAndBaselineBoms({live, baseline: live, forecast}).bom;
   const total = sumBomLines(lines);
@@ -64,14 +60,10 @@ export function renderMemoKeyFigures(
   const formatUsd = (usd: number | undefined) => (usd === undefined ? "…" : formatUsdInCurrency(usd, currency));
 
   const required = keyFigure(
-    nameBomScope(live),
+    "Compute",
     [renderExplainableNumber(total.vcpu, "bought.totals.vcpu.plan"), " vCPU"],
     `${formatMachineCount(lines)}, ${formatNumber(total.memoryGiB)} GiB RAM`
   );
-  const [reserved, ...reservedDetails] = reserve?.hardware.split(", ") ?? [];
-  const reserveNow = reserve
-    ? keyFigure("First order", reserved, `${reservedDetails.join(", ")} (covers growth to ${reserve.until})`.trim())
-    : keyFigure("First order", forecast ? "No extra capacity" : "…", "Same as required today");
 
   const upfront = awaitsUpfront(live, forecast)
     ? keyFigure("Upfront (CapEx)", "…", "")
@@ -83,13 +75,11 @@ export function renderMemoKeyFigures(
         addedPurchase?.paid?.remainder ?? (total.upfront ? "Paid before go-live" : "No purchase or prepayment")
       );
   const monthlyNote = plan.scenario.priceBook === "onprem" ? describeOnPremisesCharges(plan) : "Cloud charges";
-  return el(
+  const figures = el(
     "dl",
     "key-figures",
     required,
-    (reserve !== undefined || plan.scenario.priceBook === "onprem") &&
-      dimElementWhenStale(reserveNow, isForecastCurrent),
-    mayPrepurchaseHardwareForGrowth(live) ? dimElementWhenStale(upfront, isForecastCurrent) : upfront,
+    needsForecastForUpfront(live) ? dimElementWhenStale(upfront, isForecastCurrent) : upfront,
     keyFigure(
       "Monthly (OpEx)",
       renderExplainableNumber(total.monthly, "cost.eachMonth.plan", formatAmount),
@@ -114,6 +104,7 @@ export function renderMemoKeyFigures(
       budget?.input === input
     )
   );
+  return dimUntilServerIsChosen(figures, live);
 }
 
 function keyFigure(name: string, value: ElementChild, note: ElementChild): HTMLElement {

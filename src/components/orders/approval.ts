@@ -5,6 +5,7 @@ import {formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatLongDate} from "../../lib/common/text/dates.js";
 import {formatDelta} from "../../lib/common/text/format.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
+import {createQuoteDownloadButton} from "../bill/quote-button.js";
 import {createButton, el} from "../dom.js";
 import {changeScenario} from "../page-scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
@@ -15,7 +16,13 @@ import {createOrdersExportButton, type OrdersResult} from "./forecast.js";
 /** An approved plan can be approved again once it has something new to order. */
 export function renderOrdersActions(result: OrdersResult | undefined): HTMLElement {
   const canApprove = result && (!result.plan.scenario.approved || result.value.hasFirstOrder);
-  return el("span", "actions", canApprove && createApproveButton(result.input), createOrdersExportButton(result));
+  return el(
+    "span",
+    "actions",
+    canApprove && createApproveButton(result.input),
+    createQuoteDownloadButton("Request for quote (Excel)"),
+    createOrdersExportButton(result)
+  );
 }
 
 export function renderApprovedOrder({plan: {scenario}, currency}: PlanRenderContext): HTMLElement | string {

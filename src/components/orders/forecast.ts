@@ -1,6 +1,7 @@
 // Gives the Orders page its forecast, and renders its heading, its chart and its export button.
 
 import type {OrdersForecast} from "../../lib/analyses/queries/orders.js";
+import {getInputs} from "../../lib/model/plan/bom-plan.js";
 import {renderCapacityChart} from "../capacity-chart.js";
 import {createButton, dimElementWhenStale, el} from "../dom.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
@@ -36,7 +37,7 @@ export function createOrdersExportButton(result: OrdersResult | undefined): HTML
     if (!result || !isCurrentScenario(result.input)) return;
     const {plan, value, currency} = result;
     const {formatScheduleCsv} = await import("../../lib/outputs/schedule.js");
-    const name = formatDownloadFileName("schedule", plan.scenario, "csv");
+    const name = formatDownloadFileName("schedule", getInputs(plan), "csv");
     downloadFile(name, formatScheduleCsv(value.schedule, currency), "text/csv");
   };
   const button = createButton("Export orders (CSV)", exportOrders, "primary");

@@ -6,6 +6,7 @@ import {
   type ArchitectureDiagramRegion,
   buildArchitectureDiagram,
   describeClusterCardLoad,
+  describeRegionFleet,
   findRegionBlastRadius,
   formatClusterCardTitle,
   type ManagementClusterDiagramCard,
@@ -30,6 +31,7 @@ import {GLOBAL_REGION} from "../../lib/inputs/scenario/parse.js";
 import {offersGuideSizing} from "../../lib/inputs/scenario/platform.js";
 import {poolRoles} from "../../lib/inputs/scenario/pool-choices.js";
 import {type BomTier, bomTiers, globalBomTiers} from "../../lib/inputs/tiers/registry.js";
+import {getInputs} from "../../lib/model/plan/bom-plan.js";
 import {listOwnedHosts} from "../../lib/model/plan/existing-design.js";
 import {renderDeltaFromBaseline} from "../delta.js";
 import {
@@ -44,7 +46,12 @@ import {getSiteRootUrl} from "../explain.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
 import {changeScenario} from "../page-scenario.js";
 import {patchChildren} from "../patch.js";
-import {type BackgroundCalculationResult, buildBomInCurrency, type PlanRenderContext} from "../state/live-plan.js";
+import {
+  type BackgroundCalculationResult,
+  buildBomInCurrency,
+  dimUntilServerIsChosen,
+  type PlanRenderContext
+} from "../state/live-plan.js";
 
 /**
  * The inputs of the architecture diagram: the plan to draw (`live`), the plan to highlight changes against
@@ -135,7 +142,7 @@ function renderHeading({live: {plan}, bom}: Diagram, architecture: ArchitectureD
   const download = async () => {
     const {renderArchitectureSvg} = await import("../../lib/outputs/architecture-svg.js");
     downloadFile(
-      formatDownloadFileName("architecture", plan.scenario, "svg"),
+      formatDownloadFileName("architecture", getInputs(plan), "svg"),
       renderArchitectureSvg(architecture, plan),
       "image/svg+xml"
     );
@@ -229,7 +236,7 @@ function renderRegion(region: ArchitectureDiagramRegion, diagram: Diagram): HTML
   const newIds = listManagementClusterIds(lines).slice(listManagementClusterIds(linesBefore).length);
   const totals = state ? renderStatusTag(state) : lines.length > 0 && el("small", "", renderTotals(lines, linesBefore));
   const remote = managedFrom !== name && el("div", "card off", el("small", "", `Managed from ${managedFrom}`));
-  const fleet = `${formatCount(region.workloadClusters, "clusters")}, ${formatCount(region.machines, "machines")}`;
+  const fleet = describeRegionFleet(region);
 
   const box = el(
     "div",
@@ -366,13 +373,8 @@ function renderPriceNote(tier: BomTierId, {live, bom, offers}: Diagram): HTMLEle
     const existing = describeExistingNodes(lines);
     const isPaid = bom.lines.some((line) => line.existing) || listOwnedHosts(live.plan).length > 0;
     const upfrontText = upfront && !isPaid ? `, ${formatCurrencyAmount(upfront, bom.currency)} upfront` : "";
-    return el(
-      "small",
-      "",
-      existing && [existing, el("br", "")],
-      scope,
-      `${formatCurrencyAmount(monthly, bom.currency)}/month${upfrontText}`
-    );
+    const price = `${formatCurrencyAmount(monthly, bom.currency)}/month${upfrontText}`;
+    return dimUntilServerIsChosen(el("small", "", existing && [existing, el("br", "")], scope, price), live);
   }
 
   const {lockedBecause} = getBomTierToggleState(tier, live.plan, bom);

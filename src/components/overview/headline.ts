@@ -3,6 +3,7 @@
 import type {OverviewPageGrowthForecast} from "../../lib/analyses/queries/overview.js";
 import {describeClusterCountReason, describeProblemForLead} from "../../lib/notices/summary.js";
 import {dimElementWhenStale, el} from "../dom.js";
+import {renderSizedFor} from "../sized-for.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
 
 type Forecast = BackgroundCalculationResult<OverviewPageGrowthForecast> | undefined;
@@ -14,15 +15,14 @@ export function renderNextOrderHeading({input}: PlanRenderContext, forecast: For
 }
 
 /** Renders the Overview's lead: why the plan cannot be built, how existing hardware fares, or the reason for the design. */
-export function renderOverviewLeadParagraph(
-  {plan, catalog, input}: PlanRenderContext,
-  forecast: Forecast
-): HTMLElement {
+export function renderOverviewLeadParagraph(live: PlanRenderContext, forecast: Forecast): HTMLElement {
+  const {plan, catalog, input} = live;
   const problem = describeProblemForLead(plan, catalog);
-  if (problem) return el("b", "warning", problem);
+  if (problem) return el("span", "", el("b", "warning", problem), " ", renderSizedFor(live));
 
   const lead = forecast?.value.nextOrder?.lead;
-  return lead
+  const reason = lead
     ? dimElementWhenStale(el("span", "", lead), forecast.input === input)
-    : el("span", "", describeClusterCountReason(plan, catalog));
+    : describeClusterCountReason(plan, catalog);
+  return el("span", "", renderSizedFor(live), reason);
 }

@@ -16,14 +16,13 @@ import {
   awaitsUpfront,
   buildCurrentAndBaselineBoms,
   type CurrentAndBaselinePlans,
-  mayPrepurchaseHardwareForGrowth,
-  nameBomScope
+  needsForecastForUpfront
 } from "../bom-table.js";
 import {renderDeltaFromBaseline, renderDeltaLoadingPlaceholder, renderMoneyDeltaFromBaseline} from "../delta.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {getSiteRootUrl} from "../explain.js";
 import {renderLicenseNote} from "../license-note.js";
-import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
+import {type BackgroundCalculationResult, dimUntilServerIsChosen, type PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber} from "../table.js";
 
 /**
@@ -42,12 +41,6 @@ export function renderOverviewKeyFigures(
   const money = (amount: number) => formatCurrencyAmount(amount, currency);
   const isCurrent = forecast?.input === live.input;
 
-  const {firstOrderTotals: ordered, money: forecastMoney} = forecast?.value ?? {};
-  const renderFirstOrder = (amount: number | undefined, today: number, format: (amount: number) => string) =>
-    amount !== undefined &&
-    format(amount) !== format(today) &&
-    dimElementWhenStale(el("span", "", `First order: ${format(amount)}`), isCurrent);
-
   const count = plan.management.clusters;
   const managementClusters = renderFigure(
     "Management clusters",
@@ -55,21 +48,19 @@ export function renderOverviewKeyFigures(
       renderExplainableNumber(count, "management.clusters"),
       renderDeltaFromBaseline(count, baseline.plan.management.clusters)
     ],
-    describePlacement(plan),
-    renderFirstOrder(ordered?.managementClusters, count, String)
+    describePlacement(plan)
   );
   const compute = renderFigure(
-    `Compute ${nameBomScope(live).toLowerCase()}`,
+    "Compute",
     [
       renderExplainableNumber(total.vcpu, "bought.totals.vcpu.plan"),
       unit("vCPU"),
       renderDeltaFromBaseline(total.vcpu, totalBefore.vcpu)
     ],
-    `${formatMachineCount(bom.lines)}, ${formatNumber(total.memoryGiB)} GiB RAM`,
-    renderFirstOrder(ordered?.vcpu, total.vcpu, (vcpu) => `${formatNumber(vcpu)} vCPU`)
+    `${formatMachineCount(bom.lines)}, ${formatNumber(total.memoryGiB)} GiB RAM`
   );
 
-  const added = mayPrepurchaseHardwareForGrowth(live) ? forecast?.value.addedPurchase : undefined;
+  const added = needsForecastForUpfront(live) ? forecast?.value.addedPurchase : undefined;
   const upfrontValue =
     added || !total.upfront ? money(total.upfront) : renderExplainableNumber(total.upfront, "cost.upfront.plan", money);
   const upfrontDelta = () => renderMoneyDeltaFromBaseline(total.upfront, totalBefore.upfront, currency);
@@ -77,10 +68,7 @@ export function renderOverviewKeyFigures(
     ? renderFigure("Upfront (CapEx)", "…")
     : renderFigure(
         "Upfront (CapEx)",
-        [
-          upfrontValue,
-          mayPrepurchaseHardwareForGrowth(baseline) ? renderForecastDelta(view, upfrontDelta) : upfrontDelta()
-        ],
+        [upfrontValue, needsForecastForUpfront(baseline) ? renderForecastDelta(view, upfrontDelta) : upfrontDelta()],
         added?.paid?.remainder ?? describeUpfront(plan, added?.name)
       );
   const monthly = renderFigure(
@@ -90,11 +78,6 @@ export function renderOverviewKeyFigures(
       renderMoneyDeltaFromBaseline(total.monthly, totalBefore.monthly, currency)
     ],
     getHostingPriceBookId(plan.scenario) === "onprem" ? describeOnPremisesCharges(plan) : "Cloud charges",
-    renderFirstOrder(
-      forecastMoney?.firstPeriod && forecastMoney.firstPeriod.monthly * currency.rate,
-      total.monthly,
-      money
-    ),
     total.amortized !== total.monthly && `Amortized monthly: ${money(total.amortized)}`,
     describeWorkloadClusterCost(live),
     describeWorkloadLicenses(plan, currency)
@@ -106,8 +89,8 @@ export function renderOverviewKeyFigures(
     managementClusters,
     compute,
     dimElementWhenStale(renderRunwayFigure(view), isCurrent),
-    mayPrepurchaseHardwareForGrowth(live) ? dimElementWhenStale(upfront, isCurrent) : upfront,
-    monthly,
+    needsForecastForUpfront(live) ? dimElementWhenStale(upfront, isCurrent) : dimUntilServerIsChosen(upfront, live),
+    dimUntilServerIsChosen(monthly, live),
     dimElementWhenStale(renderTcoFigure(view, budget), isCurrent)
   );
 }

@@ -14,7 +14,7 @@ import type {CpuOrMemoryKey} from "../../lib/model/base/resources.js";
 import {createButton, dimElementWhenStale, el, type UpdatablePageSection} from "../dom.js";
 import {createWhatYouHaveLink} from "../orders/link.js";
 import {patchChildren} from "../patch.js";
-import type {BackgroundCalculationResult} from "../state/live-plan.js";
+import {type BackgroundCalculationResult, dimUntilServerIsChosen} from "../state/live-plan.js";
 import {renderExplainableNumber} from "../table.js";
 import {createPoolControls} from "./pool-controls.js";
 import {applyPoolSettings, createFixButton, type PoolView} from "./pool-view.js";
@@ -153,7 +153,7 @@ function renderCost({view, rows, automaticUsd = 0}: PoolRowState, isExisting: bo
     : "Same as automatic";
   const isChosen = !isExisting && Object.values(rows[0].chosen).includes(true);
   return [
-    el("span", "", usd ? renderExplainableNumber(usd, path, format) : "–"),
+    dimUntilServerIsChosen(el("span", "", usd ? renderExplainableNumber(usd, path, format) : "–"), view.live),
     el("small", "", isChosen && comparison)
   ];
 }

@@ -17,6 +17,7 @@ import {GLOBAL_REGION, parseFieldText} from "../../lib/inputs/scenario/parse.js"
 import {usesBareMetalNodes} from "../../lib/inputs/scenario/scenario.js";
 import {rateSettingKeys} from "../../lib/model/cost/pricing.js";
 import {findHardwareChoiceProblems} from "../../lib/model/nodes/choice-problems.js";
+import {getInputs} from "../../lib/model/plan/bom-plan.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import type {ElementChild, UpdatablePageSection} from "../dom.js";
 import {createButton, dimElementWhenStale, el, setText} from "../dom.js";
@@ -116,7 +117,9 @@ let lastAutomatic:
 
 /** Lists the pools of the automatic design. Editing a pool does not change them, so the last list is reused. */
 function listAutomaticRows(planned: Plan, catalog: Catalog): readonly PoolRow[] {
-  const scenario = {...planned.scenario, pools: []};
+  if (!planned.scenario.pools.length) return listPoolRows(planned, catalog);
+
+  const scenario = {...getInputs(planned), pools: []};
   if (lastAutomatic?.catalog !== catalog || !isSameData(scenario, lastAutomatic.scenario))
     lastAutomatic = {scenario, catalog, rows: listPoolRows(planAutomaticHardware(planned, catalog), catalog)};
   return lastAutomatic.rows;

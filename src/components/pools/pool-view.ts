@@ -5,12 +5,15 @@ import type {PoolRow} from "../../lib/analyses/hardware/pool-rows.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import type {ScenarioChanges} from "../../lib/inputs/scenario/forms/form.js";
 import type {PoolSettings} from "../../lib/inputs/scenario/pool-choices.js";
+import {replan} from "../../lib/model/plan/bom-plan.js";
 import {hasOwnedPools} from "../../lib/model/plan/existing-design.js";
 import type {Plan} from "../../lib/model/plan/values.js";
+import {describeSizedFleet} from "../../lib/notices/summary.js";
 import {createButton} from "../dom.js";
 import {createWhatYouHaveLink} from "../orders/link.js";
 import {changeScenario} from "../page-scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
+import {getTodayIsoDate} from "../state/today.js";
 
 /** The pools on screen. */
 export interface PoolView {
@@ -40,8 +43,19 @@ export function applyPoolSettings(view: PoolView, rows: readonly PoolRow[], sett
     view.live.catalog,
     rows.map((row) => [row, settings])
   );
-  changeScenario(toScenarioChanges({pools}));
+  changeScenario(toScenarioChanges({pools}), describeNewCoverage(view, pools));
   return "";
+}
+
+/** Says how far the first order lasts after an edit that moves its date, because that resizes the other pools too. */
+function describeNewCoverage({plan, live}: PoolView, pools: readonly string[]): string {
+  if (plan.scenario.sizedFor === "today") return "";
+
+  const [before, after] = [plan, replan(plan, {pools}, live.catalog)].map((each) =>
+    describeSizedFleet(each, getTodayIsoDate())
+  );
+  if (before === after) return "";
+  return `${after || "Sized for today's fleet"}, to match your pool. The automatic pools follow.`;
 }
 
 /** Creates the button that enlarges undersized pools, or returns `undefined` if only a larger VM size would help. */

@@ -1,5 +1,6 @@
 // Calculates the whole map and its close-up, coarse first and then with more detail in each step.
 
+import {getInputs} from "../../lib/model/plan/bom-plan.js";
 import {projectMonthlyFleets} from "../../lib/analyses/growth/growth-path.js";
 import type {ScaleMapFleetSize, ScaleMapPlanSummary} from "../../lib/analyses/sweep/fleet-summary.js";
 import {
@@ -37,7 +38,7 @@ export interface CalculatedScaleMaps {
 
 /** Returns placeholders for the full and zoomed-in scale maps, with axes but no areas. */
 export function createEmptyScaleMaps({plan}: PlanRenderContext, baseline: ScaleMapFleetSize): CalculatedScaleMaps {
-  const path = projectMonthlyFleets(plan.scenario, getTodayIsoDate());
+  const path = projectMonthlyFleets(getInputs(plan), getTodayIsoDate());
   return {
     whole: {axes: computeFullMapAxes(path), patches: []},
     closeUp: {axes: computeZoomedMapAxes(path, baseline), patches: []},

@@ -5,6 +5,7 @@ import {projectMonthlyFleets} from "../../lib/analyses/growth/growth-path.js";
 import type {ScaleMapFleetSize} from "../../lib/analyses/sweep/fleet-summary.js";
 import type {ScaleMapColorMode} from "../../lib/analyses/sweep/map-areas.js";
 import {getErrorMessage} from "../../lib/common/text/parse.js";
+import {getInputs} from "../../lib/model/plan/bom-plan.js";
 import {formatPlansByFleetSizeCsv} from "../../lib/outputs/scale-map.js";
 import {createButton, createSegmentedControl, el} from "../dom.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
@@ -73,7 +74,7 @@ export class ScaleMapController {
 
     this.readout.replaceChildren(renderFleetSummaryPanel(live, this.#pointed));
     // Empty maps reserve the space while the workers calculate the areas.
-    if (!this.#drawn) this.#draw(state, createEmptyScaleMaps(live, baseline.plan.scenario), undefined);
+    if (!this.#drawn) this.#draw(state, createEmptyScaleMaps(live, getInputs(baseline.plan)), undefined);
     if (this.#drawn?.planner !== getPlanSummaryCache(live) || this.#drawn.mode !== this.#mode) {
       this.#calculation.abort();
       this.#showProgress("stale", "Calculating…");
@@ -92,7 +93,7 @@ export class ScaleMapController {
     const {signal} = this.#calculation;
 
     try {
-      for await (const maps of calculateScaleMaps(live, baseline.plan.scenario, this.#mode, signal)) {
+      for await (const maps of calculateScaleMaps(live, getInputs(baseline.plan), this.#mode, signal)) {
         if (signal.aborted) return;
         this.#draw(this.#state, maps, getPlanSummaryCache(live));
         if (maps.isComplete) this.#showProgress("complete", "");
@@ -119,8 +120,8 @@ export class ScaleMapController {
 
   #showOverlays({live, baseline, path}: ScalePageState): void {
     const overlay = {
-      path: projectMonthlyFleets(live.plan.scenario, getTodayIsoDate()),
-      baseline: baseline.plan.scenario
+      path: projectMonthlyFleets(getInputs(live.plan), getTodayIsoDate()),
+      baseline: getInputs(baseline.plan)
     };
     const closeUp = this.#drawn?.maps.closeUp.axes;
     this.whole.showOverlay({...overlay, ...(closeUp && {closeUp})});
@@ -175,7 +176,7 @@ export class ScaleMapController {
       await planner.plan(maps.fleets, {channel: "export", isPriced: true});
       const summaries = maps.fleets.flatMap((fleet) => planner.lookUp(fleet, true) ?? []);
       downloadFile(
-        formatDownloadFileName("scale-map", plan.scenario, "csv"),
+        formatDownloadFileName("scale-map", getInputs(plan), "csv"),
         formatPlansByFleetSizeCsv(summaries, currency),
         "text/csv"
       );

@@ -14,7 +14,7 @@ import {
   formatScaleTierName,
   lowerFirst
 } from "../../lib/common/text/format.js";
-import {plan} from "../../lib/model/plan/plan.js";
+import {planBom} from "../../lib/model/plan/bom-plan.js";
 import {renderDeltaFromBaseline, renderMoneyDeltaFromBaseline} from "../delta.js";
 import {type ElementChild, el} from "../dom.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
@@ -35,7 +35,7 @@ export function renderFleetSummaryPanel(
   const {catalog, currency} = live;
   const current = summarizePlanForScaleMap(live.plan, catalog, true);
   const displayed = hoveredFleet
-    ? summarizePlanForScaleMap(plan({...withoutFleetSize(live.input), ...hoveredFleet}, catalog), catalog, true)
+    ? summarizePlanForScaleMap(planBom({...withoutFleetSize(live.input), ...hoveredFleet}, catalog), catalog, true)
     : current;
 
   // Only the current fleet's figures have an explanation. A figure under the cursor has a delta instead.

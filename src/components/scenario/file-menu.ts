@@ -6,6 +6,7 @@ import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {describeEarlierRelease} from "../../lib/inputs/scenario/earlier-release.js";
 import {formatScenarioFile, parseScenarioFile} from "../../lib/inputs/scenario/file.js";
 import {type ParsedScenarioQuery, parseSavedScenarioQuery} from "../../lib/inputs/scenario/link.js";
+import {newPlanSettings} from "../../lib/inputs/scenario/scale-tiers.js";
 import {completeScenario, pickNonDefaultFields} from "../../lib/inputs/scenario/scenario.js";
 import {withExplicitStartDate} from "../../lib/model/fleet/projection.js";
 import {plan} from "../../lib/model/plan/plan.js";
@@ -54,7 +55,7 @@ export function createFileMenu(
     ...(lastLink ? [createButton("Restore last plan", restoreLast)] : []),
     createButton("Print or save as PDF", printCompletePage),
     createButton("Redo", () => store.redo()),
-    createButton("Reset all settings", () => openOtherPlan(store, {}, "All settings were reset."))
+    createButton("Reset all settings", () => openOtherPlan(store, newPlanSettings, "All settings were reset."))
   );
 }
 

@@ -88,7 +88,7 @@ function summarizePlan(live: PlanRenderContext): string {
   const {vcpu, upfront, monthly} = sumBomLines(lines);
   const format = (amount: number) => formatCurrencyAmount(amount, live.currency);
   const cost = `${upfront ? `${format(upfront)} upfront and ` : ""}${format(monthly)}/month`;
-  return `Required today: ${formatMachineCount(lines)}, ${formatNumber(vcpu)} vCPU, ${cost}`;
+  return `${formatMachineCount(lines)}, ${formatNumber(vcpu)} vCPU, ${cost}`;
 }
 
 /** Moves the focus to the page's answer, because the button that opened the dialog is gone. */

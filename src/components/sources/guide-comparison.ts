@@ -33,7 +33,8 @@ type Forecasts = BackgroundCalculationResult<BySizingMethod<OverviewPageGrowthFo
 export async function forecastGrowthPerSizingMethod(
   input: ScenarioInput
 ): Promise<BySizingMethod<OverviewPageGrowthForecast>> {
-  const forecast = (basis: "guide" | "demand") => ask("forecast", {...input, basis}, {channel: basis});
+  const forecast = (basis: "guide" | "demand") =>
+    ask("forecast", {...input, basis, sizedFor: "today"}, {channel: basis});
   const [guide, calculated] = await Promise.all([forecast("guide"), forecast("demand")]);
   return {guide, calculated};
 }

@@ -8,29 +8,78 @@ import {type Currency, getDisplayCurrency} from "../../lib/common/text/currency.
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import type {ScenarioChanges} from "../../lib/inputs/scenario/forms/form.js";
-import {type Plan, plan} from "../../lib/model/plan/plan.js";
+import {planBom} from "../../lib/model/plan/bom-plan.js";
+import type {Plan} from "../../lib/model/plan/plan.js";
+import {dimElementWhenStale} from "../dom.js";
 import {reportLoadFailure} from "../load-failure.js";
-import {createGeneratorFromScenarioStore, getScenarioStore} from "../page-scenario.js";
+import {
+  createGeneratorFromScenarioStore,
+  getScenarioStore,
+  isCurrentScenario,
+  isScenarioSettled
+} from "../page-scenario.js";
+import {planOnHeldServer} from "./held-server.js";
 import {memoizeAsync} from "./memoize-async.js";
 import {loadCatalogWithPrices} from "./prices.js";
 import type {ScenarioStore} from "./store.js";
 
 /** A computed plan, with the scenario input, catalog and display currency that a page needs to render it. */
 export interface PlanRenderContext {
+  /** The user's settings. Links, forecasts and what-ifs start from them, and never from `plan.scenario`. */
   readonly input: ScenarioInput;
+  /** The plan whose BOM every page shows. For a first order, its scenario has the grown fleet. */
   readonly plan: Plan;
   /** The model's data tables, including the scenario's price book. */
   readonly catalog: Catalog;
   readonly currency: Currency;
+  /** Whether the plan keeps an earlier server model, because a slider is moving. */
+  readonly isProvisional?: boolean;
 }
 
-/** Loads the scenario's price book and computes its plan. Results are memoized. */
-export const loadPricesAndComputePlan = memoizeAsync(
-  async (tables: Catalog, input: ScenarioInput): Promise<PlanRenderContext> => {
+/** The last plan whose server was chosen, and whether the page has shown a provisional one since. */
+let lastFinal: PlanRenderContext | undefined;
+let showsProvisional = false;
+
+/** Loads the scenario's price book and computes its plan. While a slider moves, the plan can be provisional. */
+export async function loadPricesAndComputePlan(tables: Catalog, input: ScenarioInput): Promise<PlanRenderContext> {
+  const provisional = isCurrentScenario(input) && !isScenarioSettled() && (await computeProvisionalPlan(tables, input));
+  // The slider may have been released while the prices loaded.
+  if (provisional && !isScenarioSettled()) {
+    showsProvisional = true;
+    return provisional;
+  }
+
+  const live = await computeFinalPlan(tables, input);
+  if (isCurrentScenario(input)) lastFinal = live;
+  return live;
+}
+
+const computeFinalPlan = memoizeAsync(async (tables: Catalog, input: ScenarioInput): Promise<PlanRenderContext> => {
+  const catalog = await loadCatalogWithPrices(tables, input);
+  return {input, plan: planBom(input, catalog), catalog, currency: getDisplayCurrency(input)};
+});
+
+const computeProvisionalPlan = memoizeAsync(
+  async (tables: Catalog, input: ScenarioInput): Promise<PlanRenderContext | undefined> => {
     const catalog = await loadCatalogWithPrices(tables, input);
-    return {input, plan: plan(input, catalog), catalog, currency: getDisplayCurrency(input)};
+    const plan = planOnHeldServer(input, catalog, lastFinal);
+    return plan && {input, plan, catalog, currency: getDisplayCurrency(input), isProvisional: true};
   }
 );
+
+/** Calls `recompute` when a slider comes to rest, if the page shows a provisional plan. */
+export function onProvisionalPlanSettled(store: ScenarioStore, recompute: () => void): void {
+  store.on("settle", () => {
+    if (!showsProvisional) return;
+    showsProvisional = false;
+    recompute();
+  });
+}
+
+/** Dims a figure that depends on the server model while the plan is provisional, and returns it. */
+export function dimUntilServerIsChosen<Marked extends Element>(element: Marked, live: PlanRenderContext): Marked {
+  return live.isProvisional ? dimElementWhenStale(element, false) : element;
+}
 
 /**
  * Builds and caches a plan's BOM in the given currency. The currency is a parameter so that two plans with different

@@ -2,14 +2,13 @@
 
 import {type DiskVerdict, judgeUserDisk, type UserDisk} from "../../lib/analyses/bom/disk-verdict.js";
 import {el} from "../dom.js";
-import {dimForecastWhenStale} from "./tables.js";
-import type {DisplayedFleet} from "./timeframe.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 
 /** Returns "" until the user has entered a latency, and if the cloud provider manages etcd. */
-export function renderDiskVerdicts(fleet: DisplayedFleet, disk: UserDisk | undefined): HTMLElement | string {
-  if (!disk || fleet.plan.scenario.managedControlPlane) return "";
+export function renderDiskVerdicts(live: PlanRenderContext, disk: UserDisk | undefined): HTMLElement | string {
+  if (!disk || live.plan.scenario.managedControlPlane) return "";
 
-  const {plan, guide} = judgeUserDisk(disk, fleet.plan, fleet.catalog);
+  const {plan, guide} = judgeUserDisk(disk, live.plan, live.catalog);
   const render = ({passes, text}: DiskVerdict) => el("b", passes ? "" : "warning", text);
-  return dimForecastWhenStale(el("p", "", render(plan), guide && [" ", render(guide)]), fleet);
+  return el("p", "", render(plan), guide && [" ", render(guide)]);
 }

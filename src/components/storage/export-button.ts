@@ -1,7 +1,8 @@
-// Exports the storage or the network table, for today and for the end of the forecast.
+// Exports the storage or the network table, for the BOM and for the end of the forecast.
 
 import type {UserDisk} from "../../lib/analyses/bom/disk-verdict.js";
 import {getErrorMessage} from "../../lib/common/text/parse.js";
+import {getInputs} from "../../lib/model/plan/bom-plan.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import type * as CsvFormats from "../../lib/outputs/storage-network.js";
 import {describeDiskAcceptanceTest} from "../../operations/health-check/disk-acceptance.js";
@@ -36,8 +37,8 @@ function createExportButton(
   const exportTable = async () => {
     try {
       const formats = await import("../../lib/outputs/storage-network.js");
-      const plans = formats.listPlansToExport(plan, computeMonthlyGrowthForecastSync(plan, catalog));
-      downloadFile(formatDownloadFileName(table, plan.scenario, "csv"), format(formats, plans), "text/csv");
+      const plans = formats.listPlansToExport(computeMonthlyGrowthForecastSync(plan, catalog));
+      downloadFile(formatDownloadFileName(table, getInputs(plan), "csv"), format(formats, plans), "text/csv");
       message.textContent = "";
     } catch (error) {
       message.textContent = `Download failed: ${getErrorMessage(error)}.`;

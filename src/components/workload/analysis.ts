@@ -1,5 +1,6 @@
 // Sizes the selected workload cluster, and registers the explanations of its figures.
 
+import {getTodaysPlan} from "../../lib/model/plan/bom-plan.js";
 import type {PartialWorkloadClusterSettings} from "../../lib/analyses/workload/fields.js";
 import type {WorkloadClusterDataTables} from "../../lib/analyses/workload/figures.js";
 import {findProfileOrLargest, withProfileNodeCount} from "../../lib/analyses/workload/profiles.js";
@@ -24,10 +25,12 @@ export interface WorkloadClusterSizingReport extends WorkloadClusterSizing {
 }
 
 export function buildWorkloadClusterSizingReport(
-  {input, plan, catalog}: PlanRenderContext,
+  live: PlanRenderContext,
   selection: WorkloadClusterFormValue,
   reference: WorkloadClusterDataTables["reference"]
 ): WorkloadClusterSizingReport {
+  const {input, catalog} = live;
+  const plan = getTodaysPlan(live.plan);
   const tables = {catalog, reference};
   const settings = withProfileNodeCount(
     selection.settings,

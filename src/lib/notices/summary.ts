@@ -3,18 +3,23 @@
 
 import {formatCount, formatPercent} from "../common/text/format.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
+import {addMonths, formatForecastDate} from "../model/base/forecast-dates.js";
 import {formatLimitUsage} from "../model/base/limits.js";
 import {isBlockingPool, judge} from "../model/evaluation/violations.js";
 import {findPeak, findPeriodEnd, resolveGrowth} from "../model/fleet/calendar.js";
+import {resolveForecastInputs} from "../model/fleet/projection.js";
+import {findFirstOrderOrigin, getInputs, getTodaysPlan, isSizedForGrowth, replan} from "../model/plan/bom-plan.js";
 import {hasOwnedPools} from "../model/plan/existing-design.js";
-import {findHubCounts, getPlanOrigin, hasClustersForGrowth, type Plan, plan} from "../model/plan/plan.js";
+import {findHubCounts, getPlanOrigin, hasClustersForGrowth, type Plan} from "../model/plan/plan.js";
 import {describeInfeasibility} from "./headline.js";
 
 /**
  * Describes how many management clusters a fleet needs, such as "1,800 clusters need 6 management clusters in 3
  * regions".
  */
-export function describeManagementClusterCount({scenario, management}: Plan): string {
+export function describeManagementClusterCount(planned: Plan): string {
+  const {management} = planned;
+  const scenario = getInputs(planned);
   const regions = management.regions.filter(({managementClusters}) => managementClusters > 0).length;
   const fleet = formatCount(scenario.clusters, "clusters");
   const design =
@@ -25,6 +30,29 @@ export function describeManagementClusterCount({scenario, management}: Plan): st
   return `${fleet} ${scenario.clusters === 1 ? "needs" : "need"} ${design}`;
 }
 
+/**
+ * Names the fleet that a BOM is sized for, such as "Sized for growth to 2,160 clusters by January 2028". Returns "" for
+ * today's fleet.
+ *
+ * @param today the current ISO date
+ */
+export function describeSizedFleet(planned: Plan, today: string): string {
+  const date = findSizedDate(planned, today);
+  if (!date) return "";
+
+  const {clusters, machines} = planned.scenario;
+  const fleet =
+    clusters > getInputs(planned).clusters ? formatCount(clusters, "clusters") : formatCount(machines, "machines");
+  return `Sized for growth to ${fleet} by ${formatForecastDate(date)}`;
+}
+
+/** Returns the ISO date of the fleet that a BOM is sized for, or `undefined` for today's fleet. */
+export function findSizedDate(planned: Plan, today: string): string | undefined {
+  const origin = findFirstOrderOrigin(planned);
+  if (!origin || !isSizedForGrowth(planned)) return undefined;
+  return addMonths(resolveForecastInputs(origin.today.scenario, today).start, origin.month);
+}
+
 /** Returns the reason why the plan cannot be built or exceeds a limit, or "" if there is none. */
 export function describeInfeasibilityOrExceededLimit(planned: Plan, catalog: Catalog): string {
   const exceeded = planned.limits.find(({status}) => status === "over");
@@ -33,10 +61,14 @@ export function describeInfeasibilityOrExceededLimit(planned: Plan, catalog: Cat
 
 /** Explains in one sentence whether a limit or a setting determines the number of management clusters. */
 export function describeClusterCountReason(planned: Plan, catalog: Catalog): string {
-  const {scenario, management, limits, scaleOutLimitId} = planned;
+  // A first order takes its management clusters from today's plan.
+  const today = getTodaysPlan(planned);
+  const {scenario, limits, scaleOutLimitId} = today;
+  const {management} = planned;
   if (findHubCounts(scenario, getPlanOrigin(planned).catalog))
     return "Fewer management clusters would need larger nodes and costlier servers.";
-  if (hasClustersForGrowth(planned)) {
+  if (hasClustersForGrowth(today) || management.clusters > today.management.clusters) {
+    if (isSizedForGrowth(planned)) return "That growth rules out fewer management clusters.";
     const growth = resolveGrowth(scenario, catalog);
     const months = findPeriodEnd(0, growth);
     const fleet = formatCount(findPeak(0, months, growth).clusters, "clusters");
@@ -50,11 +82,11 @@ export function describeClusterCountReason(planned: Plan, catalog: Catalog): str
   const usage = hasOwnedPools(planned) ? "" : describeClosestLimit(planned);
   const atUsage = usage && `, at ${usage}`;
   if (scenario.basis === "guide") return `The design follows the guide's sizing tables${atUsage}.`;
-  if (management.clusters === 1) return `Today's fleet fits on one management cluster${atUsage}.`;
+  if (management.clusters === 1) return `The fleet fits on one management cluster${atUsage}.`;
   if (scenario.layout === "auto" && scenario.managementClusters === "auto")
     return "The fleet's size and layout requirements determine the number of management clusters.";
 
-  const automatic = plan({...scenario, layout: "auto", managementClusters: "auto"}, catalog);
+  const automatic = replan(planned, {layout: "auto", managementClusters: "auto"}, catalog);
   const usageAtMinimum = describeClosestLimit(automatic);
   if (!usageAtMinimum || automatic.management.clusters >= management.clusters)
     return `The design follows your layout settings${atUsage}.`;

@@ -1,4 +1,4 @@
-// Summarizes the BOM by tier, with what each optional tier adds to today's plan. A tier's price comes from its offer.
+// Summarizes the BOM by tier, with what each optional tier adds to the plan. A tier's price comes from its offer.
 
 import {greatest, min} from "d3-array";
 import {roundToCents} from "../common/engine/formula-compiler.js";
@@ -13,7 +13,8 @@ import {
   getBomTier,
   getBomTierContainingRole
 } from "../inputs/tiers/registry.js";
-import {getPlanHardwareTotals, type Plan, plan} from "../model/plan/plan.js";
+import {replan} from "../model/plan/bom-plan.js";
+import {getPlanHardwareTotals, type Plan} from "../model/plan/plan.js";
 import {type BomSubtotal, sumBomForTier} from "../model/plan/roll-up.js";
 import {type BomTierStatus, explainBomTierStatus} from "./tier-status.js";
 
@@ -82,7 +83,7 @@ function estimateCostOfEnablingTier(
   planned: Plan,
   catalog: Catalog
 ): Map<BomTierId, HardwareAndCostDifference> {
-  const enabled = plan({...planned.scenario, ...input}, catalog);
+  const enabled = replan(planned, input, catalog);
   let rest = diffPlans(planned, enabled);
   const quotes = new Map<BomTierId, HardwareAndCostDifference>();
 
@@ -116,7 +117,7 @@ export function describeDefaultPlatformCostShare(planned: Plan, catalog: Catalog
   const {scenario, platform, cost} = planned;
   if (scenario.platform !== "auto" || !platform || !cost) return undefined;
 
-  const withoutPlatform = plan({...scenario, platform: "cluster-api"}, catalog);
+  const withoutPlatform = replan(planned, {platform: "cluster-api"}, catalog);
   const share = 1 - (withoutPlatform.cost?.month.plan ?? 0) / cost.month.plan;
   const componentNames = platform.parts.flatMap(({group, name}) => (group === "platform" ? name : []));
   const params = {name: platform.name, parts: componentNames, share: share >= 0.01 && formatPercent(share)};

@@ -5,11 +5,12 @@ import {
   type ArchitectureDiagram,
   type ArchitectureDiagramRegion,
   describeClusterCardLoad,
+  describeRegionFleet,
   formatClusterCardTitle
 } from "../analyses/bom/architecture.js";
 import {type BomLine, type BomTierId, getBomTierName} from "../analyses/bom/bom.js";
 import {describeBomLineSizes, formatMachineCount, sumBomLines} from "../analyses/bom/groups.js";
-import {formatCount, formatNumber} from "../common/text/format.js";
+import {formatNumber} from "../common/text/format.js";
 import {usesBareMetalNodes} from "../inputs/scenario/scenario.js";
 import {getBomTier} from "../inputs/tiers/registry.js";
 import type {Plan} from "../model/plan/plan.js";
@@ -74,16 +75,8 @@ function drawGlobalTier({global, globalRegion}: ArchitectureDiagram): Draw {
   return box(colors.zone, [textLine("Global tier", `Hosted in ${globalRegion}`), row(cards, cards.length)]);
 }
 
-function drawRegion({
-  name,
-  provider,
-  cards,
-  shared,
-  lines,
-  managedFrom,
-  workloadClusters,
-  machines
-}: ArchitectureDiagramRegion): Draw {
+function drawRegion(region: ArchitectureDiagramRegion): Draw {
+  const {name, provider, cards, shared, lines, managedFrom} = region;
   const clusters = cards.map((card) => {
     const isGroup = card.ids.length > 1;
     const title = isGroup ? `${formatClusterCardTitle(card)} × ${card.ids.length}` : formatClusterCardTitle(card);
@@ -96,7 +89,7 @@ function drawRegion({
     ),
     ...clusters,
     ...(shared.length ? [box(colors.paper, [textLine("Regional services", ""), drawVmSquares(shared)])] : []),
-    note(`${formatCount(workloadClusters, "clusters")}, ${formatCount(machines, "machines")}`)
+    note(describeRegionFleet(region))
   ]);
 }
 

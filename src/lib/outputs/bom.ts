@@ -4,23 +4,38 @@ import {
   ALREADY_PAID_BOM_LINE_ID,
   type Bom,
   type BomLine,
+  type BuildBomOptions,
+  buildBom,
   createCostOnlyLine,
   getBomLineTotal,
   getBomTierName,
   PREPURCHASED_HARDWARE_BOM_LINE_ID
 } from "../analyses/bom/bom.js";
 import {
+  type FirstOrder,
   formatFullestResource,
   isHardwarePurchase,
   listPurchaseNotes,
+  listPurchases,
   type Purchase
 } from "../analyses/bom/purchases.js";
 import {type ColumnDefinitions, renderCsv} from "../common/text/columns.js";
 import type {Currency} from "../common/text/currency.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import type {Plan} from "../model/plan/plan.js";
 import {FULLEST_RESOURCE_HEADING} from "./purchases.js";
 
 /** A BOM line, or a purchase in the form of one. */
 type BomCsvRow = BomLine & {readonly purchase?: Purchase};
+
+/** Formats a plan's BOM as CSV, with what its forecast orders first. */
+export function formatBomWithPurchases(
+  plan: Plan,
+  catalog: Catalog,
+  {addedPurchase, firstOrder}: Pick<BuildBomOptions, "addedPurchase"> & {readonly firstOrder: FirstOrder}
+): string {
+  return formatBomAsCsv(buildBom(plan, {addedPurchase}), listPurchases(plan, catalog, firstOrder));
+}
 
 /**
  * Formats the BOM as CSV, without totals. Servers come first and licenses follow them, but a plan without servers starts

@@ -1,7 +1,7 @@
 // Formats the report of `headroom compare --format table`. Hardware and cost come from the BOM, as on the site.
 
 import {groups, sum} from "d3-array";
-import {type Bom, buildBom} from "../analyses/bom/bom.js";
+import {type Bom, buildBom, nameBomScope} from "../analyses/bom/bom.js";
 import {type BomTotals, groupBom, sumBomLines} from "../analyses/bom/groups.js";
 import {
   compareOutageImpact,
@@ -107,7 +107,7 @@ function listMetrics(compared: readonly NamedPlanToCompare[], currency: Currency
 }
 
 function hardwareTotals(compared: readonly NamedPlanToCompare[], totals: readonly BomTotals[]): Metric[] {
-  const group = "Required today";
+  const group = [...new Set(compared.map(({plan}) => nameBomScope(plan)))].join(" and ");
   const servers = compared.some(({money}) => money?.ownedServers) ? "Servers" : "New servers";
   return [
     {group, name: "Management clusters", values: compared.map(({plan}) => plan.management.clusters)},

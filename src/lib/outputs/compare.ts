@@ -19,6 +19,7 @@ import {formatAddress} from "../inputs/scenario/address.js";
 import {formatScenarioQuery} from "../inputs/scenario/link.js";
 import type {EvaluatedCapacityLimit} from "../model/base/limits.js";
 import {getCloudCommitmentTerm} from "../model/cost/cost.js";
+import {getInputs} from "../model/plan/bom-plan.js";
 import {getPlanHardwareTotals, type Plan} from "../model/plan/plan.js";
 import {
   describeInfeasibility,
@@ -45,7 +46,7 @@ export function buildPlanComparisonRecords(
       delta_to_first: deltas[index],
       price_book: plan.cost?.priceBook,
       commitment: getCloudCommitmentTerm(plan.cost),
-      scenario_link: formatAddress(formatScenarioQuery(plan.scenario, catalog)),
+      scenario_link: formatAddress(formatScenarioQuery(getInputs(plan), catalog)),
       data_version: plan.dataVersion,
       low: values[index]?.low,
       high: values[index]?.high

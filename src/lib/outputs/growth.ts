@@ -217,7 +217,7 @@ const listIgnoredInputs = ({current}: GrowthForecast) => listIgnoredInputWarning
 
 /** Returns the forecast in the `headroom.growth/1` JSON format. */
 export function buildForecastJson(forecast: GrowthForecast, catalog: Catalog): object {
-  const {growth, months, limits, tiers, scaleOuts, firstScaleOut, payments, money, warnings, notices} = forecast;
+  const {growth, months, limits, tiers, scaleOuts, firstScaleOut, payments, warnings, notices} = forecast;
   return {
     schema: "headroom.growth/1",
     dataVersion: forecast.current.dataVersion,
@@ -233,7 +233,7 @@ export function buildForecastJson(forecast: GrowthForecast, catalog: Catalog): o
     moreManagementClusters: firstScaleOut ?? null,
     purchases: listReleasedPurchases(forecast),
     payments: payments.map(toReleasedPayments),
-    money,
+    money: forecast.todaysMoney,
     warnings,
     notices: [...notices, ...listIgnoredInputs(forecast).map(({code, message, field}) => ({code, message, field}))],
     outlook: buildHardwareAndCostForecast(forecast, catalog),

@@ -54,14 +54,7 @@ const small = (text: string, color = colors.soft): Text => ({text, size: SMALL, 
 export function renderLayoutsSvg(comparison: LayoutComparison, currency: Currency): string {
   const {rows, headline, scope, months} = comparison;
   const tco = formatTcoLabel(months);
-  const headings = [
-    "Layout",
-    `${tco} by tier`,
-    "Monthly today",
-    tco,
-    "If a management cluster fails",
-    "If a region fails"
-  ];
+  const headings = ["Layout", `${tco} by tier`, "Monthly", tco, "If a management cluster fails", "If a region fails"];
 
   const drawings: ((top: number) => Block)[] = [
     (top) => drawTexts([{text: headline, size: 26, isBold: true}, small(`Management plane for ${scope}`)], page, top),

@@ -9,6 +9,7 @@ import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import type {Currency} from "../common/text/currency.js";
 import {getDisplayCurrency} from "../common/text/currency.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
+import {getInputs} from "../model/plan/bom-plan.js";
 import type {Plan} from "../model/plan/values.js";
 
 /** The cost of some hardware. */
@@ -131,8 +132,8 @@ export function toBomRows(planned: Plan): BomRow[] {
 }
 
 export function toSweepRow(planned: Plan): SweepRow {
+  const scenario = getInputs(planned);
   const {
-    scenario,
     management,
     limits: [closest],
     evaluation

@@ -1,8 +1,8 @@
 // Turns cost lines into specified and priced rows, which the items of an order draw on.
 
-import {group, max, sum} from "d3-array";
+import {group, max, min, sum} from "d3-array";
 import {getBomTierNameForRole} from "../analyses/bom/bom.js";
-import {getEtcdDiskTargets} from "../analyses/bom/prerequisites.js";
+import {type EtcdDiskTargets, getEtcdDiskTargets} from "../analyses/bom/prerequisites.js";
 import {type HardwarePurchase, isHardwarePurchase, listPurchases} from "../analyses/bom/purchases.js";
 import {getServiceUsage, locateInCloud} from "../analyses/growth/orders/cloud-resources.js";
 import {formatScheduleRegion, type OrderItem} from "../analyses/growth/orders/item.js";
@@ -32,12 +32,17 @@ export interface CostRow {
   unclaimed: number;
 }
 
-/** Lists a row for each of some cost lines of a plan. The ledger has the upfront payments, so these rows have none. */
+/**
+ * Lists a row for each of some cost lines of a plan. The ledger has the upfront payments, so these rows have none.
+ *
+ * @param life the plans that the servers will run, whose strictest disk targets they must meet
+ */
 export function listCostRows(
   plan: Plan,
   isListed: (line: CostLineItem) => boolean,
   catalog: Catalog,
-  texts: OrderTexts
+  texts: OrderTexts,
+  life: readonly Plan[] = [plan]
 ): CostRow[] {
   const {cost, scenario} = plan;
   const {prices} = catalog;
@@ -46,6 +51,7 @@ export function listCostRows(
 
   const payments = indexMonthlyPayments(cost, pricing);
   const hardware = listPurchases(plan, catalog).filter(isHardwarePurchase);
+  const serverDisks = findStrictestDiskTargets(life);
   const billed = cost.lines.filter(
     (line) => isListed(line) && line.quantity.plan > 0 && (line.kind !== "support" || line.unitPrice.plan > 0)
   );
@@ -56,13 +62,13 @@ export function listCostRows(
     const purchase = hardware.find(({costLines}) => costLines.includes(line));
     const params = {
       specification: purchase?.specification,
-      ...(purchase?.kind === "server" && buildServerParams(purchase, plan, catalog))
+      ...(purchase?.kind === "server" && {...buildServerParams(purchase, plan, catalog), ...serverDisks})
     };
     const row: OrderableItem = {
       list: "other",
       ...describeItem(line, plan, book, texts, params),
       tier: line.role ? getBomTierNameForRole(line.role) : undefined,
-      latencyMs: findLatencyTargetMs(line, plan),
+      latencyMs: line.kind === "server" ? serverDisks.ms : findLatencyTargetMs(line, plan),
       unroundedMonth: sum(lines, ({unitPrice, quantity}) => unitPrice.plan * quantity.plan),
       month: exactCostSumFormula.apply(...lines.map(({month}) => month.plan)),
       upfront: 0,
@@ -175,12 +181,10 @@ function describeItem(line: CostLineItem, plan: Plan, prices: PriceBook, texts: 
 }
 
 /**
- * Returns the p99 write latency target in ms of an item that provides a data disk: a volume, a VM or a server. Returns
+ * Returns the p99 write latency target in ms of an item that provides a data disk: a volume or a VM. Returns
  * `undefined` for other items, or if there is no target.
  */
 function findLatencyTargetMs(line: CostLineItem, plan: Plan): number | undefined {
-  if (line.kind === "server") return findNumericPerformanceTarget(plan.targets, "fsync-p99");
-
   return (providesDataDisk(line, plan) && findBomLine(line, plan)?.latencyMs) || undefined;
 }
 
@@ -213,7 +217,7 @@ function buildMachineParams(
   };
 }
 
-/** Returns the message parameters that describe a server: its size, platform, power draw, support and disk targets. */
+/** Returns the message parameters that describe a server: its size, platform, power draw and support. */
 function buildServerParams({region, servers}: HardwarePurchase, plan: Plan, catalog: Catalog): MessageParams {
   const {cost, scenario} = plan;
   const findLine = (kind: CostCategory) =>
@@ -225,12 +229,24 @@ function buildServerParams({region, servers}: HardwarePurchase, plan: Plan, cata
   return {
     hypervisor: !isBareMetal && getHypervisorName(region, scenario, catalog),
     hasSupport: !findLine("support")?.unitPrice.plan,
-    watts: Math.round((1_000 * (findLine("space")?.quantity.plan ?? 0)) / (findLine("server")?.quantity.plan ?? 1)),
-    ...getEtcdDiskTargets(plan.bill, plan),
+    watts: Math.round((1_000 * (findLine("space")?.quantity.plan ?? 0)) / (findLine("server")?.quantity.plan ?? 1))
+  };
+}
+
+/** Returns the message parameters for a server's disks: the strictest etcd targets of the plans that it will run. */
+function findStrictestDiskTargets(
+  plans: readonly Plan[]
+): EtcdDiskTargets & Partial<Record<"iops" | "ms", number | undefined>> {
+  const etcd = plans.map((plan) => getEtcdDiskTargets(plan.bill, plan));
+  return {
+    sequentialIops: max(etcd, ({sequentialIops}) => sequentialIops),
+    throughputMBps: max(etcd, ({throughputMBps}) => throughputMBps),
     // A disk that etcd shares with other pods needs more than etcd alone.
-    iops:
-      max(plan.bill, (line) => (line.hostsEtcd ? line.iops : undefined)) ??
-      findNumericPerformanceTarget(plan.targets, "iops"),
-    ms: findNumericPerformanceTarget(plan.targets, "fsync-p99")
+    iops: max(
+      plans,
+      ({bill, targets}) =>
+        max(bill, (line) => (line.hostsEtcd ? line.iops : undefined)) ?? findNumericPerformanceTarget(targets, "iops")
+    ),
+    ms: min(plans, ({targets}) => findNumericPerformanceTarget(targets, "fsync-p99"))
   };
 }

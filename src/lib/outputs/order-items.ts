@@ -11,7 +11,6 @@ import {
   SWITCHES_PER_SERVER
 } from "../analyses/bom/purchases.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
-import {isMetered} from "../analyses/growth/monthly-cost.js";
 import {sumQuantity} from "../analyses/growth/orders/describe.js";
 import {formatScheduleRegion, isVmOnServer, type OrderItem, roundQuantity} from "../analyses/growth/orders/item.js";
 import {getFirstOrder, isItemOf, listPendingOrders, type PendingOrder} from "../analyses/growth/orders/pending.js";
@@ -26,6 +25,7 @@ import type {ApprovedItem} from "../inputs/scenario/approval.js";
 import {getRegionProvider} from "../inputs/scenario/region-providers.js";
 import {type CostLineItem, sumObjectStorageOnHostsTB} from "../model/cost/cost.js";
 import {HYPERVISOR_LICENSE_NAME} from "../model/cost/licenses.js";
+import {isMetered} from "../model/cost/metered.js";
 import {type GrowthForecastInputs, subtractLeadTime} from "../model/fleet/projection.js";
 import {planInstalledNodes} from "../model/plan/existing-design.js";
 import type {Plan} from "../model/plan/plan.js";
@@ -46,11 +46,12 @@ export function buildFirstOrderRows(
   texts: OrderTexts,
   neededBy?: string
 ): PurchaseOrderRow[] {
-  const {current, catalog, periods, growth} = forecast;
-  const toSource = (plan: Plan): Source => ({plan, costs: listCostRows(plan, isHardwareCost, catalog, texts)});
+  const {plan: shown, catalog, periods, growth} = forecast;
+  const life = periods.map(({plan}) => plan);
+  const toSource = (plan: Plan): Source => ({plan, costs: listCostRows(plan, isHardwareCost, catalog, texts, life)});
   const first = toSource(periods[0].plan);
   const order = getOrder(forecast, 0);
-  const licenses = listPurchases(current, catalog, getFirstOrder(forecast)).flatMap((purchase) =>
+  const licenses = listPurchases(shown, catalog, getFirstOrder(forecast)).flatMap((purchase) =>
     isHardwarePurchase(purchase) ? [] : purchase
   );
   const toLicenseRow = (license: License) => buildLicenseRow(license, licenses, growth.settings.horizon, texts);
@@ -94,7 +95,7 @@ export function buildFirstOrderRows(
   });
   const isUsage = (line: CostLineItem) =>
     !isHardwareCost(line) && !line.upfront && !licenses.some(({costLines}) => costLines.includes(line));
-  const running = [...first.costs, ...listCostRows(current, isUsage, catalog, texts)]
+  const running = [...first.costs, ...listCostRows(shown, isUsage, catalog, texts)]
     .filter(({unclaimed}) => unclaimed > 0)
     .map((cost) =>
       isHardwareCost(cost.line) && !["power", "space"].includes(cost.line.kind) ? markInUse(claimShare(cost)) : cost.row
@@ -102,7 +103,7 @@ export function buildFirstOrderRows(
   return [...approvedRows, ...orderRows, ...ownedLicenses, ...mergeIdentical(running)];
 }
 
-/** Returns whether a cost follows from the hardware. Any other cost is listed for today's fleet. */
+/** Returns whether a cost follows from the hardware. Any other cost is listed as in the BOM. */
 function isHardwareCost(line: CostLineItem): boolean {
   return line.unit === "TB-month" || !(isMetered(line) || line.kind === "own" || line.kind === "licence");
 }

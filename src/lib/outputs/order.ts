@@ -170,13 +170,14 @@ export function buildPurchaseOrderRows(
   };
   const approvedUpfront = sum(firstOrderRows, (each) => each.approvedUpfront);
 
-  // The monthly totals are those of today's fleet, as in the plan's JSON.
+  // The monthly totals are those of the BOM.
+  const isToday = plan.scenario.sizedFor === "today";
   const subtractRows = (key: "month" | "eachMonth") =>
     roundToNearestCent(total[key] - sum(firstOrderRows, (each) => each[key]));
   const month = subtractRows("month");
   const eachMonth = subtractRows("eachMonth");
   const adjustment = {
-    ...row("other", "list/today"),
+    ...row("other", isToday ? "list/today" : "list/average"),
     quantity: 1,
     unitPrice: month,
     month,
@@ -206,7 +207,7 @@ export function buildPurchaseOrderRows(
       ...row("total", "list/total", {
         paid: formatUpfrontAndMonthlyPayments(plan, catalog, {...total, atStart: total.upfront}),
         approved: Math.round(approvedUpfront),
-        hasGrowth: eachMonth !== 0,
+        hasGrowth: isToday && eachMonth !== 0,
         withGrowth: eachMonth !== 0 && Math.round(forecast.money?.firstPeriod?.monthly ?? 0),
         contained: amortizedNote
       }),

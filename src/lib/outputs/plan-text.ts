@@ -23,6 +23,7 @@ import {describeCapacity, formatForecastSummaryParagraph} from "../analyses/grow
 import {findExtraHostPurchase} from "../analyses/growth/money.js";
 import {describeNextOrder, describeOrders} from "../analyses/growth/next-order.js";
 import {getFirstOrder} from "../analyses/growth/orders/pending.js";
+import {getBomRunway, getRunway} from "../analyses/growth/runway.js";
 import {describeChangeSinceApproval} from "../analyses/growth/since-approval.js";
 import {formatPoolCapacity, getPoolKey, listPoolRows, type NodeUtilization} from "../analyses/hardware/pool-rows.js";
 import {
@@ -57,6 +58,7 @@ import type {EvaluatedCapacityLimit} from "../model/base/limits.js";
 import {listOmittedCostNames} from "../model/cost/cost.js";
 import {roundUpToOrderableDiskGiB} from "../model/cost/disk-size.js";
 import {formatBomRegion} from "../model/cost/pricing.js";
+import {getInputs} from "../model/plan/bom-plan.js";
 import {getCapacity} from "../model/plan/capacity.js";
 import {isProvidedByManagedService, type Plan} from "../model/plan/plan.js";
 import {describePurchasedMachinesAndDisks} from "../model/plan/roll-up.js";
@@ -70,7 +72,11 @@ import {
 } from "../notices/headline.js";
 import {buildQuotaTableRows, type QuotaTableRow} from "../notices/open-quotas.js";
 import {listNotices} from "../notices/plan-notices.js";
-import {describeInfeasibilityOrExceededLimit, describeManagementClusterCount} from "../notices/summary.js";
+import {
+  describeInfeasibilityOrExceededLimit,
+  describeManagementClusterCount,
+  describeSizedFleet
+} from "../notices/summary.js";
 import {describeHardwareChange, listDisabledOptionalBomTiers} from "../notices/tiers.js";
 import {formatMissedRequirements} from "./designs.js";
 import {formatFlagsForText} from "./flags-to-add.js";
@@ -115,6 +121,9 @@ export function formatPlanReport(
 ): string {
   const warnings = listNotices(plan).filter(({level, code}) => level === "warning" || code === FLAGS_NEEDED);
   const notes = listNotices(plan).filter((notice) => !warnings.includes(notice));
+  const later = (forecast ? listForecastWarnings(forecast) : []).filter(({code}) =>
+    warnings.every((warning) => warning.code !== code)
+  );
   const bom = buildBom(plan, {addedPurchase: findExtraHostPurchase(plan, forecast?.money)});
   const purchases = listPurchases(plan, catalog, forecast && getFirstOrder(forecast));
   const shown = details ? purchases : purchases.filter(({unitPrice}) => unitPrice !== undefined);
@@ -136,7 +145,7 @@ export function formatPlanReport(
     forecast && details && closestLimitsSection(forecast),
     formatTitledSection(
       "Warnings",
-      formatNoticeList([...warnings, ...(forecast ? listForecastWarnings(forecast) : [])], bom.currency),
+      formatNoticeList([...warnings, ...later], bom.currency),
       formatBulletList(forecast?.notices.map(({message}) => message) ?? [])
     ),
     details
@@ -152,8 +161,10 @@ export function formatPlanReport(
 function formatHeadline(plan: Plan, catalog: Catalog, forecast: GrowthForecast | undefined): string {
   const hasOwned = forecast && (forecast.installed.length || plan.scenario.approved);
   const heading = hasOwned ? describeOrders(forecast) : describeManagementClusterCount(plan);
+  const sizedFor = forecast && describeSizedFleet(plan, forecast.growth.today);
   return [
     `${heading}.`,
+    sizedFor && `${sizedFor}.`,
     describeInfeasibilityOrExceededLimit(plan, catalog),
     forecast && describeChangeSinceApproval(forecast)
   ]
@@ -165,8 +176,16 @@ function nextOrderSection(forecast: GrowthForecast): string {
   return formatTitledSection(
     "Next order",
     wrapText(`${describeNextOrder(forecast)}.`),
-    wrapText(convertDollarAmountsInText(describeCapacity(forecast), getDisplayCurrency(forecast.current.scenario)))
+    wrapText(convertDollarAmountsInText(describeCapacity(forecast), getDisplayCurrency(forecast.current.scenario))),
+    describeCapacityAfterOrder(forecast)
   );
+}
+
+/** States the capacity of a first order that adds to what the user has. Returns "" for any other BOM. */
+function describeCapacityAfterOrder(forecast: GrowthForecast): string {
+  if (forecast.plan.scenario.sizedFor === "today" || getBomRunway(forecast) === getRunway(forecast)) return "";
+  const {enough} = forecastRemainingCapacity(forecast, getBomRunway(forecast));
+  return formatMessage(forecast.catalog, "answer/after-order", {clusters: enough});
 }
 
 function formatDetailsHint(noteCount: number): string {
@@ -201,11 +220,15 @@ function bomSection(
   const tierGroups = groupBom(bom, "tier");
   const today = tierGroups.filter(({key}) => !isFirstOrderLineId(key));
   const added = tierGroups.filter(({key}) => isFirstOrderLineId(key));
+  const isToday = plan.scenario.sizedFor === "today";
   const rows = [
     ...today.map(groupRow),
-    row("Required today", [], sumBomLines(today.flatMap(({lines}) => lines))),
+    row(bom.scope, [], sumBomLines(today.flatMap(({lines}) => lines))),
     ...(added.length
-      ? [...added.map(groupRow), row("First order", [], {...sumBomLines([]), upfront: sumBomLines(bom.lines).upfront})]
+      ? [
+          ...added.map(groupRow),
+          row(isToday ? "First order" : "To pay", [], {...sumBomLines([]), upfront: sumBomLines(bom.lines).upfront})
+        ]
       : [])
   ];
 
@@ -340,7 +363,8 @@ function optionalTiersSection(
   );
 }
 
-function listOtherOptions({scenario}: Plan, catalog: Catalog, today: string, given: ScenarioInput): string[] {
+function listOtherOptions(plan: Plan, catalog: Catalog, today: string, given: ScenarioInput): string[] {
+  const scenario = getInputs(plan);
   return [offerOtherMetricsStore(scenario, catalog, today), offerCanary(scenario, catalog, today)].flatMap((offer) =>
     offer ? `${offer.label} (${formatFlagsForText(offer.changes, given)}).` : []
   );

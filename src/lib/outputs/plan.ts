@@ -77,6 +77,7 @@ export interface PlanFile extends PlanV2 {
  * Converts a plan to its JSON format, which adds failure analysis, capacity and any growth forecast. Each property is
  * computed on first access.
  *
+ * @param plan The plan for today's fleet. The file has the same meaning whatever `sizedFor` says.
  * @param catalog The tables that the plan was calculated with, including its price book.
  * @param today The ISO date that the forecast starts from. If it is omitted, there is no forecast.
  */

@@ -56,9 +56,7 @@ export function formatPurchasesSection(purchases: readonly Purchase[], currency:
     ];
     return sentences.length ? `${name}${region && ` in ${region}`}: ${sentences.join(". ")}.` : [];
   });
-  const quantityHeadings = hasOwned
-    ? ["UNIT", "HAVE", "NEEDED", "ORDER"]
-    : ["QUANTITY", "USED TODAY, ONE\nSERVER DOWN"];
+  const quantityHeadings = hasOwned ? ["UNIT", "HAVE", "NEEDED", "ORDER"] : ["QUANTITY", "USED WITH ONE\nSERVER DOWN"];
   return formatTitledSection(
     getPurchasesTitle(purchases),
     formatTerminalTable(["ITEM", "REGION", ...quantityHeadings, "UNIT PRICE", "COST"], rows),

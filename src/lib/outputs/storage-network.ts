@@ -1,4 +1,4 @@
-// Exports the storage and network tables, for today and for the end of the forecast, as CSV and as workbook sheets.
+// Exports the storage and network tables, for the BOM and for the end of the forecast, as CSV and as workbook sheets.
 
 import {sort} from "d3-array";
 import {
@@ -17,23 +17,25 @@ import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {type Currency, getDisplayCurrency} from "../common/text/currency.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import type {Plan} from "../model/plan/plan.js";
+import {findSizedDate} from "../notices/summary.js";
 import {formatSheetCsv, type SpreadsheetTableDefinition} from "./sheet.js";
 
 /** The plan for the fleet on one ISO date. */
 export interface DatedPlan {
-  readonly period: "Today" | "End of forecast";
+  readonly period: "Today" | "First order" | "End of forecast";
   readonly date: string;
   readonly plan: Plan;
 }
 
 type Dated<Row> = Row & Omit<DatedPlan, "plan">;
 
-/** Returns today's plan and the plan of a forecast's last month. */
-export function listPlansToExport(plan: Plan, {growth, months}: GrowthForecast): DatedPlan[] {
+/** Returns the BOM's plan and the plan of a forecast's last month. */
+export function listPlansToExport({plan, growth, months}: GrowthForecast): DatedPlan[] {
   const end = months
     .slice(-1)
     .map((last): DatedPlan => ({period: "End of forecast", date: last.fleet.date, plan: last.plan}));
-  return [{period: "Today", date: growth.today, plan}, ...end];
+  const date = findSizedDate(plan, growth.today);
+  return [{period: date ? "First order" : "Today", date: date ?? growth.today, plan}, ...end];
 }
 
 /** The fio command that tests an etcd disk, and the results that pass. */

@@ -44,7 +44,7 @@ export function buildTcoSheetTables(
       "90% chance that the TCO stays below this amount."
     ]);
 
-  const licenses = describeWorkloadLicenses(forecast.current, currency);
+  const licenses = describeWorkloadLicenses(forecast.plan, currency);
   if (licenses) summary.push(["Not included", "", `${licenses}.`]);
 
   const costs = roundAnnualCosts(annual, currency);

@@ -114,7 +114,7 @@ export function formatCostSummaryTable(forecast: GrowthForecastWithP90Budget): s
     convertDollarAmountsInText(notes.map(upperFirst).join("\n"), currency)
   ]);
   const table = formatTerminalTable(["ITEM", "AMOUNT", "NOTES"], rows);
-  const licenses = describeWorkloadLicenses(forecast.current, currency);
+  const licenses = describeWorkloadLicenses(forecast.plan, currency);
   return licenses ? `${table}\n${licenses}.` : table;
 }
 

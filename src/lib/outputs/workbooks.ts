@@ -12,6 +12,7 @@ import {type Currency, getDisplayCurrency} from "../common/text/currency.js";
 import type {CsvCell} from "../common/text/format.js";
 import {listOmittedCostNames} from "../model/cost/cost.js";
 import type {Plan} from "../model/plan/plan.js";
+import {describeSizedFleet} from "../notices/summary.js";
 import {
   buildBomColumns,
   buildCostNoteColumn,
@@ -46,7 +47,7 @@ export function buildPlanWorkbook(
   permalink: string
 ): Promise<Blob> {
   const currency = getDisplayCurrency(plan.scenario);
-  const plans = listPlansToExport(plan, forecast);
+  const plans = listPlansToExport(forecast);
   const purchases = listPurchases(plan, forecast.catalog, getFirstOrder(forecast));
   const bomSheet = {
     sheet: "BOM",
@@ -127,11 +128,14 @@ function buildTcoRows(forecast: GrowthForecast & ForecastCostsWithP90Budget, cur
   ]);
 }
 
-function buildAssumptionRows({scenario, dataVersion, cost}: Plan, forecast: GrowthForecast, permalink: string): Row[] {
+function buildAssumptionRows(plan: Plan, forecast: GrowthForecast, permalink: string): Row[] {
+  const {dataVersion, cost} = plan;
+  const {scenario, today} = forecast.growth;
   const about = [
     ["Scenario", scenario.name || `${scenario.clusters} clusters with ${scenario.machines} machines`],
     ["Link", permalink],
     ["Date", forecast.growth.today],
+    ["BOM", describeSizedFleet(plan, today) || "Sized for today's fleet"],
     ["Price book", cost ? cost.ownBook || cost.priceBook : "not loaded"],
     ["Price book version", cost?.bookVersion ?? ""],
     ["Data version", dataVersion],

@@ -85,7 +85,7 @@ describe("the plan workbook", () => {
     ["Storage", formatStorageCsv],
     ["Network", formatNetworkCsv]
   ])("has the rows of the %s CSV, for today and the end of the forecast", (sheet, format) => {
-    const rows = csvParseRows(format(listPlansToExport(planned, forecast), onprem).slice(1));
+    const rows = csvParseRows(format(listPlansToExport(forecast), onprem).slice(1));
     expect(sheets[sheet]?.[0]).toEqual(rows[0]);
     expect(readColumn(sheet, "Period")).toEqual(rows.slice(1).map(([period]) => period));
     expect(new Set(readColumn(sheet, "Period"))).toEqual(new Set(["Today", "End of forecast"]));

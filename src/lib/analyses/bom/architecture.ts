@@ -7,6 +7,7 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import {getRegionProvider, isHybridFleet} from "../../inputs/scenario/region-providers.js";
+import {getTodaysPlan} from "../../model/plan/bom-plan.js";
 import {listManagementClusterDemands, type Plan} from "../../model/plan/plan.js";
 import {computeBlastRadiusPerFailureDomain} from "../failure/losses.js";
 import type {Bom, BomLine} from "./bom.js";
@@ -31,6 +32,8 @@ export interface ArchitectureDiagramRegion {
   readonly provider?: string;
   readonly workloadClusters: number;
   readonly machines: number;
+  /** The region's workload clusters today, which are fewer if the plan is sized for growth. */
+  readonly clustersToday: number;
   /** The region whose management clusters manage this region's workload clusters. It can be this region itself. */
   readonly managedFrom: string;
   readonly cards: readonly ManagementClusterDiagramCard[];
@@ -56,7 +59,9 @@ export function buildArchitectureDiagram(plan: Plan, {lines}: Bom): Architecture
   const workloadClusters = new Map(listManagementClusterDemands(plan).map(({id, clusters}) => [id, clusters]));
   const environments = new Map(plan.management.environments?.flatMap(({name, ids}) => ids.map((id) => [id, name])));
 
-  const regions = plan.management.regions.map(({name, managedFrom, ...load}): ArchitectureDiagramRegion => {
+  const today = getTodaysPlan(plan).management.regions;
+
+  const regions = plan.management.regions.map(({name, managedFrom, ...load}, index): ArchitectureDiagramRegion => {
     const inRegion = byRegion.get(name) ?? [];
     const inClusters = inRegion.filter(({managementCluster}) => managementCluster);
     const cards = groups(inClusters, ({managementCluster}) => managementCluster).map(
@@ -74,6 +79,7 @@ export function buildArchitectureDiagram(plan: Plan, {lines}: Bom): Architecture
       ...(isHybridFleet(plan.scenario) && {provider: getProviderMetadata(getRegionProvider(name, plan.scenario)).name}),
       workloadClusters: load.workloadClusters,
       machines: load.machines,
+      clustersToday: today[index]?.workloadClusters ?? load.workloadClusters,
       managedFrom,
       cards: isCrowded ? mergeIdentical(cards) : cards,
       shared: inRegion.filter(({managementCluster}) => !managementCluster),
@@ -81,6 +87,14 @@ export function buildArchitectureDiagram(plan: Plan, {lines}: Bom): Architecture
     };
   });
   return {global: byRegion.get(GLOBAL_REGION) ?? [], globalRegion: plan.scenario.regions[0]?.name ?? "", regions};
+}
+
+/** Describes a region's fleet, such as "600 → 720 clusters" or, without growth, "600 clusters, 15,000 machines". */
+export function describeRegionFleet({clustersToday, workloadClusters, machines}: ArchitectureDiagramRegion): string {
+  const clusters = formatCount(workloadClusters, "clusters");
+  return clustersToday === workloadClusters
+    ? `${clusters}, ${formatCount(machines, "machines")}`
+    : `${formatNumber(clustersToday)} → ${clusters}`;
 }
 
 function mergeIdentical(cards: readonly ManagementClusterDiagramCard[]): ManagementClusterDiagramCard[] {

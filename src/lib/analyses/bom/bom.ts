@@ -79,9 +79,7 @@ export interface BomLine extends BomCosts, EtcdDiskTargets {
 export interface Bom {
   readonly lines: readonly BomLine[];
   readonly currency: Currency;
-  /**
-   * The period that the hardware covers, as a label: "Required today" or "First order (covers growth to July 2028)".
-   */
+  /** What the hardware covers: "Required today" or "First order". */
   readonly scope: string;
   /** The built-in values that the user replaced, such as "limit/prism-vms = 25000 (your value)", or "" if none. */
   readonly overrides: string;
@@ -98,8 +96,6 @@ export interface BuildBomOptions {
 export interface HardwarePrepurchasedForGrowth {
   readonly name: string;
   readonly usd: number;
-  /** The total capacity, if it is reserved on existing hosts. */
-  readonly capacity?: Pick<BomLine, "vcpu" | "memoryGiB" | "diskGiB"> | undefined;
   /** The part of the plan's upfront cost that is already paid, and a phrase that says what the rest is for. */
   readonly paid?: {readonly usd: number; readonly remainder: string};
 }
@@ -138,15 +134,10 @@ export function buildBom(plan: Plan, options: BuildBomOptions = {}): Bom {
     })
   );
   const others = listExpenses(plan.cost).map(({id, name, ...cost}) => createCostOnlyLine(id, name, toBomCosts(cost)));
-  if (addedPurchase && (addedPurchase.usd || addedPurchase.capacity))
-    others.push({
-      ...createCostOnlyLine(PREPURCHASED_HARDWARE_BOM_LINE_ID, addedPurchase.name, {
-        upfront: addedPurchase.usd,
-        monthly: 0,
-        amortized: 0
-      }),
-      ...addedPurchase.capacity
-    });
+  if (addedPurchase?.usd) {
+    const costs = {upfront: addedPurchase.usd, monthly: 0, amortized: 0};
+    others.push(createCostOnlyLine(PREPURCHASED_HARDWARE_BOM_LINE_ID, addedPurchase.name, costs));
+  }
   if (addedPurchase?.paid) {
     const costs = {upfront: -addedPurchase.paid.usd, monthly: 0, amortized: 0};
     others.push(createCostOnlyLine(ALREADY_PAID_BOM_LINE_ID, "Owned or approved", costs));
@@ -158,10 +149,14 @@ export function buildBom(plan: Plan, options: BuildBomOptions = {}): Bom {
   return {
     lines: [...hardware, ...others].map((line) => convertCosts(line, currency.rate)),
     currency,
-    scope: "Required today",
+    scope: nameBomScope(plan),
     overrides: overrides.join("; ")
   };
 }
+
+/** Names what a plan's BOM covers, for reports and files. */
+export const nameBomScope = ({scenario}: Plan): string =>
+  scenario.sizedFor === "today" ? "Required today" : "First order";
 
 /** Counts the nodes of a line that are already running. Nodes of another size are replaced, so they do not count. */
 function countExistingNodes({id}: PlanBomLine, plan: Plan, installed: Plan): number {
@@ -183,9 +178,9 @@ export function describeExistingNodes(lines: readonly BomLine[]): string {
     .join(", ");
 }
 
-/** Returns a line's total vCPU, memory or disk. The line for growth has no VMs, so it states totals. */
+/** Returns a line's total vCPU, memory or disk. */
 export const getBomLineTotal = (line: BomLine, key: "vcpu" | "memoryGiB" | "diskGiB"): number =>
-  (line.id === PREPURCHASED_HARDWARE_BOM_LINE_ID ? 1 : line.quantity) * line[key];
+  line.quantity * line[key];
 
 /** Returns the display name of the BOM tier that contains a role, such as "Thanos" for "thanos-query". */
 export function getBomTierNameForRole(role: BomComponentRole): string {

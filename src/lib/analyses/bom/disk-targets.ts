@@ -77,6 +77,17 @@ export function getRequiredDiskGiB(plan: Plan, lineId: string): number {
 export const selectThroughputField = ({writeMBps = 0, recoveryMBps = 0}: PlanBomLine): "writeMBps" | "recoveryMBps" =>
   recoveryMBps > writeMBps ? "recoveryMBps" : "writeMBps";
 
+/** The performance that one disk must deliver. A target is 0 if there is none. */
+export interface DiskTargets {
+  readonly iops: number;
+  readonly throughputMBps: number;
+  readonly latencyMs: number;
+}
+
+export function getDiskTargets(line: PlanBomLine): DiskTargets {
+  return {iops: line.iops ?? 0, throughputMBps: line[selectThroughputField(line)] ?? 0, latencyMs: line.latencyMs ?? 0};
+}
+
 /** Returns whether the NKP scaling guide's disk targets concern a plan: if it runs NKP or is sized by the guide. */
 export function isComparedWithScalingGuide({scenario}: Plan): boolean {
   return scenario.basis !== "demand" || resolvePlatformId(scenario).startsWith("nkp");

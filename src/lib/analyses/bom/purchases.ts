@@ -48,11 +48,11 @@ interface PurchaseFields {
   readonly owned: number;
   /** The hardware among `owned` that is approved but not delivered. */
   readonly approved?: number;
-  /** The quantity that today's fleet requires. */
+  /** The quantity that the BOM requires. */
   readonly required: number;
   /** The quantity to order now, including `forGrowth`. */
   readonly quantity: number;
-  /** The part of `quantity` that today's fleet does not require yet. */
+  /** The part of `quantity` that the BOM does not require yet. */
   readonly forGrowth: number;
   readonly unit: "servers" | "sets" | "cores" | "vCPU";
   /** The price of one unit: one-time for hardware, and annual for a license. It is `undefined` if there is none. */
@@ -63,7 +63,7 @@ interface PurchaseFields {
   readonly upfront: number;
   /** A license's monthly payment. As in the plan's cost, the part for growth is charged only once it is in use. */
   readonly monthly: number;
-  /** The cost lines that pay for the part that today's fleet requires. */
+  /** The cost lines that pay for the part that the BOM requires. */
   readonly costLines: readonly CostLineItem[];
 }
 
@@ -73,7 +73,7 @@ export interface HardwarePurchase extends PurchaseFields {
   readonly unitPrice: number;
   /** The plan's servers in this region. If only growth requires any, these are the first region's. */
   readonly servers: ServersToBuyInRegion;
-  /** The fullest resource under today's load, with the order installed and one server down. */
+  /** The fullest resource under the plan's load, with the order installed and one server down. */
   readonly fullest: HostUtilization | undefined;
 }
 

@@ -8,7 +8,8 @@ import {getProviderMetadata, providers} from "../../inputs/catalog/vocabulary.js
 import {canPriceVmManagers} from "../../inputs/scenario/vm-managers.js";
 import {listUnmodeledCosts} from "../../model/cost/cost.js";
 import {estimateWorkloadControlPlaneFees} from "../../model/cost/workload-fees.js";
-import {type Plan, plan} from "../../model/plan/plan.js";
+import {replan} from "../../model/plan/bom-plan.js";
+import type {Plan} from "../../model/plan/plan.js";
 
 /** The rows of data/not-included.csv that have no amount, but often cost more than the management plane. */
 const largeUnpricedIds: readonly string[] = ["workload-clusters", "licences", "hypervisor", "support", "staff"];
@@ -39,7 +40,8 @@ export function listLargestExcludedCosts(planned: Plan, catalog: Catalog): strin
 }
 
 /** Returns the amortized USD per month that the VM managers would add, or 0 if the price book cannot price them. */
-function priceVmManagers({scenario, cost}: Plan, catalog: Catalog): number {
+function priceVmManagers(planned: Plan, catalog: Catalog): number {
+  const {scenario, cost} = planned;
   if (!cost || !canPriceVmManagers(scenario)) return 0;
-  return (plan({...scenario, includeVmManagers: true}, catalog).cost?.month.plan ?? 0) - cost.month.plan;
+  return (replan(planned, {includeVmManagers: true}, catalog).cost?.month.plan ?? 0) - cost.month.plan;
 }

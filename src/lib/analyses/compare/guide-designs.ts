@@ -41,7 +41,7 @@ export function planWithBothSizingMethods(
 }
 
 export function buildPlanAndBom(input: ScenarioInput, catalog: Catalog): SizingMethodPlanAndBom {
-  const planned = plan(input, catalog);
+  const planned = plan({...input, sizedFor: "today"}, catalog);
   const bom = buildBom(planned, {currency: getDisplayCurrency(input)});
   return {plan: planned, bom, totals: sumBomLines(bom.lines)};
 }

@@ -16,6 +16,7 @@ import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {listUnmodeledCosts} from "../../model/cost/cost.js";
 import {isWorkable} from "../../model/evaluation/violations.js";
 import {MAX_WORKLOAD_CLUSTERS} from "../../model/fleet/capacity-search.js";
+import {getInputs} from "../../model/plan/bom-plan.js";
 import {countManageableClusters, countNextManagementClusters} from "../../model/plan/capacity.js";
 import {getPlanHardwareTotals, type Plan} from "../../model/plan/plan.js";
 import {formatPriceDateRange} from "../../notices/cost-notices.js";
@@ -138,7 +139,7 @@ export function buildDecisionMemo(
   const chosen = options[selected];
   if (!chosen) throw new Error(`the memo has no option ${selected}`);
 
-  const {scenario} = chosen.plan;
+  const scenario = getInputs(chosen.plan);
   const {name, clusters, machines, regions} = scenario;
   const problem = describeInfeasibilityOrExceededLimit(chosen.plan, catalog);
   const misses = findForecastMisses(chosen.forecast);
@@ -183,7 +184,7 @@ export function buildDecisionMemo(
  * memo's options changes while the user edits the inputs.
  */
 const evaluate = memoize((plan: Plan, catalog: Catalog, today: string): Evaluation => {
-  const forecast = forecastGrowth(plan.scenario, catalog, today);
+  const forecast = forecastGrowth(getInputs(plan), catalog, today);
   const failure = analyzeZoneClusterAndRegionOutages(plan, catalog);
   const worst = failureScopes.map((scope) => findWorstFailure(failure, scope));
   return {

@@ -5,6 +5,7 @@ import {formatPercent, upperFirst} from "../../common/text/format.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {scenarioFields} from "../../inputs/scenario/fields.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
+import {getInputs, isSizedForGrowth} from "../../model/plan/bom-plan.js";
 import {getPurchasedServerCount} from "../../model/plan/plan.js";
 import {type Bom, buildBom} from "../bom/bom.js";
 import {getTotalDiskGiBExplanationPath} from "../bom/explain.js";
@@ -13,7 +14,6 @@ import {getLayoutNameAndDescription} from "../designs/candidates/describe.js";
 import {failureScopes} from "../failure/losses.js";
 import {failureScopeLabels} from "../failure/messages.js";
 import {computeDepreciationInWholeUsd, findExtraHostPurchase} from "../growth/money.js";
-import {describeHardwareToReserveNow} from "../growth/reserve.js";
 import {formatSettingValue} from "./assumptions.js";
 import {formatTcoLabelForComparedPlans} from "./compare.js";
 import type {AnalyzedCandidatePlan} from "./memo.js";
@@ -50,7 +50,7 @@ export function buildDecisionMemoTable(
   const totals = options.map((option) => sumBomLines(buildOptionBom(option, currency).lines));
   const sections = [
     {name: "Inputs that differ", rows: settingRows(options, catalog)},
-    {name: "Required today", rows: hardwareRows(options, totals)},
+    {name: "Hardware", rows: hardwareRows(options, totals)},
     {name: "Cost", rows: costRows(options, totals, currency)},
     {name: "Growth and limits", rows: capacityRows(options).map(asDetail)},
     {name: "Failures", rows: buildOutageComparisonRows(options)}
@@ -89,9 +89,11 @@ function settingRows(options: readonly AnalyzedCandidatePlan[], catalog: Catalog
   const keys = findDifferingSettings(plans, catalog).filter((key) => key !== "layout" && key !== "managementClusters");
   return keys.map((key) => ({
     name: scenarioFields[key].label,
-    values: plans.map(({scenario}) =>
-      key === "clusters" || key === "machines" ? scenario[key] : formatSettingValue(key, scenario)
-    ),
+    values: plans
+      .map(getInputs)
+      .map((scenario) =>
+        key === "clusters" || key === "machines" ? scenario[key] : formatSettingValue(key, scenario)
+      ),
     isDetail: key === "minManagementClusters"
   }));
 }
@@ -104,6 +106,9 @@ function hardwareRows(options: readonly AnalyzedCandidatePlan[], totals: readonl
   });
   const ownsServers = options.some(({money}) => money?.ownedServers);
   const rows: DecisionMemoTableRow[] = [
+    ...(options.some(({plan}) => isSizedForGrowth(plan))
+      ? [{name: "Sized for (clusters)", values: options.map(({plan}) => plan.scenario.clusters)}]
+      : []),
     {name: "Layout", values: options.map(({plan, catalog}) => getLayoutNameAndDescription(plan, catalog).name)},
     {
       name: "Management clusters",
@@ -170,22 +175,11 @@ function costRows(
 }
 
 function capacityRows(options: readonly AnalyzedCandidatePlan[]): DecisionMemoTableRow[] {
-  const reserves = options.map(({forecast: years}) => describeHardwareToReserveNow(years));
-  const reserveRow = {
-    name: "First order",
-    values: reserves.map((reserve) =>
-      reserve ? `${reserve.hardware} (covers growth to ${reserve.until})` : "Same as today"
-    )
-  };
   const closestLimits = options.map(({plan: {limits, binding}}) => {
     const limit = limits.find(({id}) => id === binding);
     return limit ? `${limit.label}, ${formatPercent(limit.utilisation)} of the limit` : "None";
   });
-  return [
-    ...(reserves.some(Boolean) ? [reserveRow] : []),
-    buildScaleOutThresholdRow(options),
-    {name: "Closest limit", values: closestLimits}
-  ];
+  return [buildScaleOutThresholdRow(options), {name: "Closest limit", values: closestLimits}];
 }
 
 /**

@@ -15,6 +15,7 @@ import {
 import {formatScenarioQuery} from "../../inputs/scenario/link.js";
 import {initialExampleScenario} from "../../inputs/scenario/scale-tiers.js";
 import {withExplicitStartDate} from "../../model/fleet/projection.js";
+import {getInputs} from "../../model/plan/bom-plan.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {survivedFailureLabels} from "../designs/assessment/survival.js";
 import {getLayoutNameAndDescription} from "../designs/candidates/describe.js";
@@ -77,7 +78,9 @@ export function orderDecisionMemoScenarios(
  */
 function inheritGrowthSettings(current: ScenarioInput, alternative: ScenarioInput): ScenarioInput {
   if (alternative.start) return alternative;
-  const growth = listFieldsInGroup("Growth").flatMap((key) => (key in current ? [[key, current[key]]] : []));
+  const growth = listFieldsInGroup("Growth").flatMap((key) =>
+    key in current && key !== "sizedFor" ? [[key, current[key]]] : []
+  );
   return {...Object.fromEntries(growth), ...alternative};
 }
 
@@ -86,7 +89,7 @@ function inheritGrowthSettings(current: ScenarioInput, alternative: ScenarioInpu
  * date of "auto" versus an explicit date counts as a difference only if no other setting differs.
  */
 export function findDifferingSettings(plans: readonly Plan[], catalog: Catalog): FieldKey[] {
-  const [baseline = {}, ...others] = plans.map(({scenario}) => scenario);
+  const [baseline = {}, ...others] = plans.map(getInputs);
   const changed = new Set(others.flatMap((scenario) => findChangedSettings(baseline, scenario, catalog)));
   changed.delete("name");
   changed.delete("currency");
@@ -124,7 +127,7 @@ export function namePlansByDifferingSettings(plans: readonly Plan[], catalog: Ca
     if (new Set(longer).size > new Set(names).size) names = longer;
   }
 
-  return plans.map(({scenario: {name, clusters}}, index) => {
+  return plans.map(getInputs).map(({name, clusters}, index) => {
     if (hasUniqueName(name)) return name;
     return toSentenceCase([name, names[index] || formatCount(clusters, "clusters")].filter(Boolean).join(", "));
   });
@@ -134,7 +137,7 @@ export function namePlansByDifferingSettings(plans: readonly Plan[], catalog: Ca
 function describeSetting(key: FieldKey, plans: readonly Plan[], catalog: Catalog): string[] {
   const regionCounts = new Set(plans.map(({scenario}) => scenario.regions.length));
   return plans.map((plan) => {
-    const {scenario} = plan;
+    const scenario = getInputs(plan);
     if (key === "clusters" || key === "machines") return formatCount(scenario[key], key);
     if (key === "regions" && regionCounts.size > 1) return formatCount(scenario.regions.length, "regions");
     if (key === "layout") return `${getLayoutNameAndDescription(plan, catalog).name} layout`;

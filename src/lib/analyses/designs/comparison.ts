@@ -125,7 +125,7 @@ function findLowestCost(
   return searched && (!named || searched.tco < tieFactor * named.tco) ? searched : named;
 }
 
-function priceLayout(layout: Layout, {input, scenario, catalog, today, planToday}: Fleet): PricedLayout {
+function priceLayout(layout: Layout, {input, scenario, catalog, today, planBom}: Fleet): PricedLayout {
   const offer = {...priceOffer(input, layout.changes, catalog, today), id: layout.id, label: layout.name};
   const {design} = offer;
   const text = (id: MessageKey<"layout-row">, params: MessageParams) =>
@@ -144,7 +144,7 @@ function priceLayout(layout: Layout, {input, scenario, catalog, today, planToday
 
   return {
     ...layout,
-    ...getFailures(design, () => summarizeLargestFailures(planToday(layout.changes), catalog)),
+    ...getFailures(design, () => summarizeLargestFailures(planBom(layout.changes), catalog)),
     offer,
     verdict: design.fault ? text("fault", {fault: design.fault}) : problems.filter(Boolean).join(". "),
     meetsRequirements: design.meetsRequirements && keepsRequirement,
@@ -160,7 +160,7 @@ const getFailures = memoize(
 );
 
 /** Compares the TCO of the three main layouts, as far as they work. */
-function describeFinding(rows: readonly PricedLayout[], {scenario, catalog, planToday}: Fleet): string {
+function describeFinding(rows: readonly PricedLayout[], {scenario, catalog, planBom}: Fleet): string {
   const [central, spread] = ["central", "spread"].map((id) =>
     rows.find((row) => row.id === id && !row.offer.design.fault)
   );
@@ -177,7 +177,7 @@ function describeFinding(rows: readonly PricedLayout[], {scenario, catalog, plan
     formatMessage(catalog, `layout-headline/${id}`, {...compare(spread, central), isSplit: sum(central.regions) > 1});
   if (spread && failover)
     return formatMessage(catalog, "layout-headline/failover", {finding, ...compare(failover, spread)});
-  return finding ?? describeLayout(planToday({}), catalog);
+  return finding ?? describeLayout(planBom({}), catalog);
 }
 
 /** Returns the row with failover, unless it does not work or does not survive its failure. */

@@ -14,13 +14,15 @@ import {unescapeDottedPathSegment} from "../../common/text/format.js";
 import {getModelParameterValue} from "../../inputs/catalog/lookup.js";
 import type {ScalingGuideBomRow, ScalingGuideHardwareTotalRow} from "../../inputs/catalog/schemas.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
-import {type FieldKey, type Scenario, scenarioFields} from "../../inputs/scenario/fields.js";
+import {type FieldKey, scenarioFields} from "../../inputs/scenario/fields.js";
 import {filterBomLinesByQuery, SCALING_GUIDE_BOM_FILE} from "../../model/base/bill.js";
 import {type Explanation, evaluateWithExplanations} from "../../model/base/explanation.js";
 import {findIdenticalCostLines} from "../../model/cost/cost.js";
 import {sumProvisionedHardware} from "../../model/cost/purchase-summary.js";
-import {buildTraceablePlan, type Plan, plan, type TraceablePlan} from "../../model/plan/plan.js";
+import {findFirstOrderOrigin, isSizedForGrowth, replan} from "../../model/plan/bom-plan.js";
+import {buildTraceablePlan, type Plan, type TraceablePlan} from "../../model/plan/plan.js";
 import {traceCreationAndUpgradeTimes} from "../../model/rollout/rollout.js";
+import {traceFirstOrder} from "./first-order.js";
 import {toPlanV2} from "./released-plan.js";
 
 /**
@@ -50,7 +52,7 @@ export function explain(planned: Plan, catalog: Catalog, path: string): Explanat
 
   if (keys[0] === "stated") return explainScalingGuideTotal(catalog, keys[1] ?? "", keys[2] ?? "");
   if (keys[0] === "scenario") return explainInput(scenario, keys.slice(1), path);
-  if (keys[0]?.startsWith("with:")) return explainWithChangedField(scenario, catalog, keys, path);
+  if (keys[0]?.startsWith("with:")) return explainWithChangedField(planned, catalog, keys, path);
   if (keys[0] === "cost" && keys[1] === "lines" && keys[2]?.startsWith("like=")) {
     const matchingLines = findIdenticalCostLines(
       explained.cost?.lines ?? [],
@@ -91,10 +93,12 @@ export function explain(planned: Plan, catalog: Catalog, path: string): Explanat
 }
 
 /** Rebuilds a plan with a tree of formulas in place of each number. */
-export const buildExplainedPlan = memoize(
-  ({scenario, constraints}: Plan, catalog: Catalog): TraceablePlan =>
-    evaluateWithExplanations(() => buildTraceablePlan(scenario, catalog, constraints))
-);
+export const buildExplainedPlan = memoize((planned: Plan, catalog: Catalog): TraceablePlan => {
+  const origin = findFirstOrderOrigin(planned);
+  return origin && isSizedForGrowth(planned)
+    ? traceFirstOrder(planned, origin, catalog)
+    : evaluateWithExplanations(() => buildTraceablePlan(planned.scenario, catalog, planned.constraints));
+});
 
 function sumOver(
   lines: readonly {readonly id: string}[],
@@ -120,19 +124,14 @@ function sumOver(
  * Explains a number as it would be under another setting. For example, the path `with:basis=guide.totals.nodes.plan`
  * replans with `basis` set to "guide" and explains the node count.
  */
-function explainWithChangedField(
-  scenario: Scenario,
-  catalog: Catalog,
-  keys: readonly string[],
-  path: string
-): Explanation {
+function explainWithChangedField(planned: Plan, catalog: Catalog, keys: readonly string[], path: string): Explanation {
   const [field = "", choice = ""] = (keys[0] ?? "").slice("with:".length).split("=");
   const known = Object.hasOwn(scenarioFields, field) ? scenarioFields[field as FieldKey] : undefined;
   if (known?.type !== "choice" || !(known.options as readonly string[]).includes(choice))
     throw new Error(
       `${path}: ${JSON.stringify(keys[0])} is not a valid setting and option; use a prefix such as with:basis=guide`
     );
-  return explain(plan({...scenario, [field]: choice}, catalog), catalog, keys.slice(1).join("."));
+  return explain(replan(planned, {[field]: choice}, catalog), catalog, keys.slice(1).join("."));
 }
 
 function explainInput(scenario: Plan["scenario"], keys: readonly string[], path: string): Explanation {

@@ -35,7 +35,7 @@ import {
 } from "../../model/rollout/creation.js";
 import {describeMachineProvisioningSpeed} from "../../model/rollout/rollout.js";
 import {listPurchaseRegions} from "../../notices/headline.js";
-import {explain, getPlanValueAtPath, isExplanation} from "../explain/explain.js";
+import {buildExplainedPlan, explain, getPlanValueAtPath, isExplanation} from "../explain/explain.js";
 import {
   computeFailoverHardwareShortfall,
   computeZoneFailureShortfall,
@@ -351,8 +351,8 @@ export function explainPlanOrFailureValue(plan: Plan, catalog: Catalog, path: st
   if (head !== "failure") return explain(plan, catalog, path);
   const row = findRow(list, selector, plan, catalog);
   // Only the requested row is traced, because tracing every region is slow.
+  const explained = buildExplainedPlan(plan, catalog);
   const found = evaluateWithExplanations(() => {
-    const explained = buildTraceablePlan(plan.scenario, catalog, plan.constraints);
     const loss = listFailureCases(explained, catalog).find(({scope, id}) => scope === row?.scope && id === row.id);
     const isLossField = loss && Object.hasOwn(loss, keys[0] ?? "");
     return (

@@ -13,6 +13,7 @@ import {measureHosts} from "../../model/evaluation/host-usage.js";
 import {computeDeliveryDate, type MonthlyFleetSize, type OrderDeadline} from "../../model/fleet/projection.js";
 import {evaluateFleet} from "../../model/fleet/resolve-design.js";
 import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
+import {isSizedForGrowth} from "../../model/plan/bom-plan.js";
 import {listNodePoolResizes, type NodePoolResize, planInstalledNodes} from "../../model/plan/existing-design.js";
 import {getPlanHardwareTotals, getServerModel, type Plan} from "../../model/plan/plan.js";
 import {limitKinds, type ResourceKind} from "../../model/plan/resource-uses.js";
@@ -307,7 +308,7 @@ function orderTasks(month: number, forecast: GrowthForecast): Task[] {
   const shared = {
     clusters: fleet.clusters,
     date: formatForecastDate(fleet.date),
-    until: !month && Boolean(forecast.money?.forGrowth) && until
+    until: !month && Boolean(forecast.todaysMoney?.forGrowth) && until
   };
   const task = (kind: "order" | "reserve", what: string): Task => {
     const replacesServers =
@@ -337,7 +338,8 @@ function orderTasks(month: number, forecast: GrowthForecast): Task[] {
   if (month) return [...storage, reservation];
 
   const details = {
-    ...describeReservedGrowth(total, forecast.current),
+    ...describeReservedGrowth(total, forecast.plan),
+    grown: isSizedForGrowth(forecast.plan) && forecast.plan.scenario.clusters,
     lasts: until,
     fits: checkExistingHostCapacity(plan, catalog)?.fitsWithOneLost === true
   };

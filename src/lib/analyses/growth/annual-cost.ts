@@ -78,7 +78,7 @@ export function forecastAnnualCosts(forecast: GrowthForecast): CostForecast | un
   return {
     money,
     years,
-    addedPurchase: findExtraHostPurchase(forecast.current, money),
+    addedPurchase: findExtraHostPurchase(forecast.plan, money),
     residualValue: Math.max(0, Math.round(valueAddedHosts(forecast) ?? money.tco - consumed))
   };
 }

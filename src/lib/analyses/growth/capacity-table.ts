@@ -12,6 +12,7 @@ import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {countHostsForAntiAffinity} from "../../model/evaluation/host-usage.js";
 import {resolveGrowth} from "../../model/fleet/calendar.js";
 import {MAX_WORKLOAD_CLUSTERS} from "../../model/fleet/capacity-search.js";
+import {findFirstOrderOrigin} from "../../model/plan/bom-plan.js";
 import type {Ceiling} from "../../model/plan/capacity.js";
 import {
   limitKinds,
@@ -28,7 +29,14 @@ import {
 } from "../../notices/resources.js";
 import {buildForecast, type GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
-import {type CapacityShortage, getReleasedRunway, getRunway, keepsMachinesPerCluster, type Runway} from "./runway.js";
+import {
+  type CapacityShortage,
+  getBomRunway,
+  getReleasedRunway,
+  getRunway,
+  keepsMachinesPerCluster,
+  type Runway
+} from "./runway.js";
 
 /** One row of the headroom table: a resource or limit, its usage, and when it runs out if no capacity is added. */
 export interface ResourceHeadroomRow {
@@ -107,20 +115,28 @@ export function computeCurrentRemainingCapacity(scenario: Scenario, catalog: Cat
 /** A resource is distant if it carries this many times the fleet at which the first one runs out. */
 const DISTANT_FACTOR = 2;
 
-/** Lists the same resources as `rows`, but searches only for the capacity of those that are near or that the forecast reaches. */
+/**
+ * Lists the resources of the BOM's hardware under the fleet that it is sized for. It searches only for the capacity of
+ * those that are near or that the forecast reaches.
+ */
 export function listNearestResources(forecast: GrowthForecast): ResourceHeadroomRow[] {
-  const runway = getRunway(forecast);
+  const runway = getBomRunway(forecast);
   const largest = max(forecast.months, ({fleet}) => fleet.clusters) ?? 0;
   const distant = Math.max(largest, DISTANT_FACTOR * runway.initial.within().clusters);
   const step = 10 ** Math.max(0, Math.floor(Math.log10(distant)) - 1);
-  return buildRows(forecast, runway, step * Math.ceil(distant / step));
+  return buildRows(forecast, runway, step * Math.ceil(distant / step), findFirstOrderOrigin(forecast.plan)?.month);
 }
 
-/** Lists everything that is fixed. An automatic pool has a row only if it is the bottleneck. */
+/**
+ * Lists everything that is fixed. An automatic pool has a row only if it is the bottleneck.
+ *
+ * @param month the month whose usage the rows show
+ */
 function buildRows(
   forecast: GrowthForecast,
   runway: Runway,
-  distant: number = MAX_WORKLOAD_CLUSTERS
+  distant: number = MAX_WORKLOAD_CLUSTERS,
+  month = 0
 ): ResourceHeadroomRow[] {
   const {initial} = runway;
   const {clusters} = (forecast.months[0] as GrowthForecastMonth).fleet;
@@ -138,15 +154,15 @@ function buildRows(
   if (quota) resources.set(quota.id, quota);
 
   const rows = Array.from(resources.values(), (use): ResourceHeadroomRow => {
-    if (use === bottleneck) return buildRow(use, initial.within(), forecast, runway);
+    if (use === bottleneck) return buildRow(use, initial.within(), forecast, runway, month);
 
     // Some resources have no size of their own, and are measured by their use at the ceiling.
     const hasSize = () =>
       uses.includes(use) &&
       readResource(use, initial.planAt(clusters, use.kind), forecast.catalog).capacity !== undefined;
     return distant < MAX_WORKLOAD_CLUSTERS && initial.carries(use, distant) && hasSize()
-      ? {...buildRow(use, {clusters: distant, bottleneck: undefined}, forecast, runway), isDistant: true}
-      : buildRow(use, initial.ofResource(use), forecast, runway);
+      ? {...buildRow(use, {clusters: distant, bottleneck: undefined}, forecast, runway, month), isDistant: true}
+      : buildRow(use, initial.ofResource(use), forecast, runway, month);
   });
   return sort(
     rows,
@@ -161,14 +177,15 @@ function buildRow(
   {id, kind}: ResourceUse,
   {clusters: maxClusters, bottleneck}: Ceiling,
   forecast: GrowthForecast,
-  {initial, listThrough}: Runway
+  {initial, initialIn, listThrough}: Runway,
+  usageMonth: number
 ): ResourceHeadroomRow {
   const {months, growth, catalog} = forecast;
   const hasForecast = months.length > 1;
   const hasCeiling = maxClusters < MAX_WORKLOAD_CLUSTERS;
 
-  const readAt = (clusters: number) => {
-    const plan = initial.planAt(clusters, kind);
+  const readAt = (clusters: number, hardware = initial) => {
+    const plan = hardware.planAt(clusters, kind);
     const uses = listResourceUses(plan, kind).filter((use) => use.id === id);
     const use = uses.find(({scope}) => scope === bottleneck?.scope) ?? greatest(uses, ({utilization}) => utilization);
     return use && readResource(use, plan, catalog);
@@ -178,8 +195,11 @@ function buildRow(
     bottleneck?.host?.resource === "hosts"
       ? countHostsForAntiAffinity(initial.planAt(clusters, kind).design, bottleneck.host.region)
       : 0;
-  const [today, atHorizon] = [months[0]?.fleet.clusters ?? 1, months.at(-1)?.fleet.clusters ?? 1];
-  const current = readAt(today) ?? {...(readAt(maxClusters + 1) as ResourceReading), used: getUnlistedUse(today)};
+  const [loaded, atHorizon] = [months[usageMonth]?.fleet.clusters ?? 1, months.at(-1)?.fleet.clusters ?? 1];
+  const current = readAt(loaded, initialIn(usageMonth)) ?? {
+    ...(readAt(maxClusters + 1) as ResourceReading),
+    used: getUnlistedUse(loaded)
+  };
   const {wording, params, unit, used, maximum} = current;
   const capacity = current.capacity ?? readAt(Math.max(1, maxClusters))?.used ?? used;
   // A resource can run out below its ceiling if the machines per cluster change, and hardware also after a scale-out.

@@ -28,6 +28,7 @@ import {
   projectFleetAtMonth,
   resolveForecastInputs
 } from "../../model/fleet/projection.js";
+import {selectBomPlan} from "../../model/plan/bom-plan.js";
 import {getBucketFill} from "../../model/plan/bucket-fill.js";
 import {findFirst, holdHardware, type Period, type Periods, planPeriods} from "../../model/plan/periods.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
@@ -53,7 +54,7 @@ import {
 } from "./prepayments.js";
 
 /**
- * The periods, orders and payments of a growing fleet. The properties from `limits` onward are computed
+ * The periods, orders and payments of a growing fleet. The properties from `todaysMoney` onward are computed
  * lazily, on first access.
  */
 export interface GrowthForecast extends Ledger {
@@ -64,6 +65,8 @@ export interface GrowthForecast extends Ledger {
   readonly firstLots: readonly Lot[];
   /** The upfront cost, monthly cost and TCO, or `undefined` without prices. */
   readonly money: ForecastCostTotals | undefined;
+  /** The same payments, with the monthly cost of today's fleet whatever `sizedFor` says. The JSON formats report it. */
+  readonly todaysMoney: ForecastCostTotals | undefined;
   readonly limits: readonly LimitUtilizationTimeline[];
   /** The additions of management clusters after the start, one per month and region. */
   readonly scaleOuts: readonly RegionScaleOut[];
@@ -138,7 +141,9 @@ export function buildForecast(growth: GrowthForecastInputs, tables: Catalog): Gr
   const current = plan(scenario, catalog);
   const stock = findStock(current);
   const planFleet = (fleet: Scenario, constraints: DesignConstraints) => plan(fleet, catalog, constraints);
-  const {periods, periodsFrom} = planPeriods({current, stock, growth, catalog, planFleet});
+  const inputs = {current, stock, growth, catalog, planFleet};
+  const {periods, periodsFrom} = planPeriods(inputs);
+  const shown = selectBomPlan(periods[0], inputs);
   const timeline = range(settings.horizon + 1).map((month) => ({
     fleet: projectFleetAtMonth(month, growth),
     period: periods.findLast(({start}) => start <= month) as Period
@@ -170,10 +175,14 @@ export function buildForecast(growth: GrowthForecastInputs, tables: Catalog): Gr
 
   const owedAfterward = sumOwedAfterHorizon(prepayments.at(-1)?.lots ?? [], settings.horizon);
 
+  const summarizeCosts = (planned: Plan) =>
+    summarizeForecastCosts({plan: planned, periods, months, orders, installed}, payments, ownedUsd, owedAfterward);
+
   const ledger = {
     growth,
     catalog,
     current,
+    plan: shown,
     stock,
     periods,
     periodsFrom,
@@ -182,11 +191,12 @@ export function buildForecast(growth: GrowthForecastInputs, tables: Catalog): Gr
     orders,
     payments,
     firstLots: prepayments[0]?.lots ?? [],
-    money: summarizeForecastCosts({current, periods, months, orders, installed}, payments, ownedUsd, owedAfterward)
+    money: summarizeCosts(shown)
   };
   const scaleOuts = lazy(() => listRegionScaleOuts(ledger));
   const quotaWarnings = lazy(() => collectQuotaRequests(ledger, catalog));
   return defineLazyProperties(ledger, {
+    todaysMoney: () => summarizeCosts(current),
     limits: () => buildLimitTimelines(months, growth, catalog),
     scaleOuts,
     tiers: () => findScaleTierChanges(ledger),

@@ -69,7 +69,7 @@ export interface HardwareAndCostForecast {
 
 /** Summarizes a forecast as the hardware and amortized cost of each month and year. */
 export function buildHardwareAndCostForecast(
-  {current, months, money}: Pick<GrowthForecast, "current" | "months" | "money">,
+  {current, months, todaysMoney: money}: Pick<GrowthForecast, "current" | "months" | "todaysMoney">,
   catalog: Catalog
 ): HardwareAndCostForecast {
   return {

@@ -113,7 +113,7 @@ export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadlin
   });
 
   const hasOwned = forecast.installed.length > 0;
-  const {forGrowth, servers: ordered, ownedServers} = forecast.money ?? {};
+  const {forGrowth, servers: ordered, ownedServers} = forecast.todaysMoney ?? {};
   const needs =
     plan.cost?.priceBooks && !params.own
       ? describeHybridNeeds(plan, catalog)

@@ -1,9 +1,7 @@
 // Summarizes a forecast for the Limits page. The result holds only data, because it comes from a worker.
 
-import type {Plan} from "../../model/plan/plan.js";
 import {forecastRemainingCapacity, type ResourceHeadroomRow} from "./capacity-table.js";
 import type {GrowthForecast} from "./forecast.js";
-import type {GrowthForecastMonth} from "./forecast-month.js";
 import type {LimitUtilizationTimeline} from "./limit-timelines.js";
 
 /** One forecast month as the site's Limits page shows it: fleet size and limit utilization. */
@@ -32,8 +30,6 @@ export interface LimitUtilizationForecast {
   readonly limits: readonly LimitCrossingDates[];
   /** The capacity of each resource, assuming that nothing is added after the first purchase. */
   readonly resources: readonly ResourceHeadroomRow[];
-  /** The ISO date of the last month, and the inputs that reproduce its plan. */
-  readonly end: Pick<Plan, "scenario" | "constraints"> & {readonly date: string};
 }
 
 /**
@@ -60,11 +56,5 @@ export function buildLimitUtilizationForecast(forecast: GrowthForecast): LimitUt
     })
   );
 
-  const {fleet, plan} = forecast.months.at(-1) as GrowthForecastMonth;
-  return {
-    months,
-    limits,
-    resources: forecastRemainingCapacity(forecast).rows,
-    end: {date: fleet.date, scenario: plan.scenario, constraints: plan.constraints}
-  };
+  return {months, limits, resources: forecastRemainingCapacity(forecast).rows};
 }

@@ -34,13 +34,13 @@ export interface ForecastCostTotals {
   readonly ownAtStart: number;
   /** The part of the plan's `cost.upfront` that the user already has. It is present if there is any. */
   readonly alreadyPaid?: number;
-  /** The recurring payment for today's hardware with a full metrics bucket, excluding amortization. */
+  /** The BOM's recurring payment, excluding amortization. */
   readonly eachMonth: number;
   /** The recurring payment at the planning horizon. */
   readonly lastMonth: number;
-  /** Today's recurring payment plus amortized hardware and prepayments. It equals the plan's `cost.month`. */
+  /** The BOM's recurring payment plus amortized hardware and prepayments. It equals the plan's `cost.month`. */
   readonly amortizedMonthly: number;
-  /** The average monthly costs of the first purchase period. It is present if that has more nodes than today's plan. */
+  /** The average monthly costs of the first purchase period. It is present if that has more nodes than the BOM. */
   readonly firstPeriod?: {readonly monthly: number; readonly amortized: number};
   /** The part of each monthly payment that is for recurring costs that the user entered. */
   readonly ownEachMonth: number;
@@ -95,7 +95,7 @@ export interface ForecastCostTotals {
  * @param owedAfterward the payments that commitments require after the planning horizon
  */
 export function summarizeForecastCosts(
-  {current, periods, months, orders, installed}: Omit<Ledger, "growth" | "stock">,
+  {plan, periods, months, orders, installed}: Omit<Ledger, "growth" | "stock" | "current">,
   payments: readonly PaymentTotalsForPeriod[],
   ownedUsd: number,
   owedAfterward = 0
@@ -103,7 +103,7 @@ export function summarizeForecastCosts(
   const [start, ...years] = payments;
   const first = months[0];
   const last = months.at(-1);
-  if (!start || !first?.paid || !current.cost || !last?.paid) return undefined;
+  if (!start || !first?.paid || !plan.cost || !last?.paid) return undefined;
 
   const sumUsd = (paid: readonly PaymentTotalsForPeriod[], getAmount: (payment: PaymentTotalsForPeriod) => number) =>
     roundToNearestCent(sum(paid, getAmount));
@@ -111,26 +111,24 @@ export function summarizeForecastCosts(
     roundToNearestCent(mean(months.slice(0, periods[0].end), getUsd) ?? 0);
   const total = sumUsd(payments, (payment) => payment.total);
   const depreciation = roundToNearestCent(sum(months.slice(0, -1), (month) => month.depreciation));
-  const outgrown = months.find(({period}) => getServerModel(period.plan) !== getServerModel(current));
-  const forGrowth = listHardwareBoughtForGrowth({current, orders});
+  const outgrown = months.find(({period}) => getServerModel(period.plan) !== getServerModel(plan));
+  const forGrowth = listHardwareBoughtForGrowth({plan, orders});
   const ownedServers = sum(installed, ({product, quantity}) => (product.unit === "servers" ? quantity : 0));
-  const isOnHosts = getHostingPriceBookId(current.scenario) === "onprem";
-  const alreadyPaid = roundToNearestCent(
-    current.cost.upfront.plan + sum(forGrowth, ({upfront}) => upfront) - start.total
-  );
+  const isOnHosts = getHostingPriceBookId(plan.scenario) === "onprem";
+  const alreadyPaid = roundToNearestCent(plan.cost.upfront.plan + sum(forGrowth, ({upfront}) => upfront) - start.total);
   return {
     ...(outgrown && {serversOutgrownOn: outgrown.fleet.date}),
     atStart: start.total,
     ownAtStart: sumUsdOfOneTimeItems(orders),
     // A smaller difference comes from rounding.
     ...(alreadyPaid >= 1 && {alreadyPaid}),
-    eachMonth: current.cost.eachMonth.plan,
+    eachMonth: plan.cost.eachMonth.plan,
     lastMonth: last.paid.byMonth,
-    amortizedMonthly: current.cost.month.plan,
-    ...(coversGrowth({current, periods}) && {
+    amortizedMonthly: plan.cost.month.plan,
+    ...(coversGrowth({plan, periods}) && {
       firstPeriod: {monthly: average(({paid}) => paid?.byMonth), amortized: average(({cost}) => cost?.plan)}
     }),
-    ownEachMonth: current.cost.byKind.find(({id}) => id === "own")?.month.plan ?? 0,
+    ownEachMonth: plan.cost.byKind.find(({id}) => id === "own")?.month.plan ?? 0,
     allMonths: sumUsd(years, ({byMonth}) => byMonth),
     later: sumUsd(years, ({purchased, renewed}) => purchased + renewed),
     total,
@@ -147,12 +145,12 @@ export function summarizeForecastCosts(
     ),
     ...(ownedServers > 0 && {ownedServers}),
     isOnHosts,
-    ...(isOnHosts && current.cost.priceBooks && {isHybrid: true}),
-    ...(current.cost.lines.some(isChargebackLine) && {hasChargeback: true}),
-    ...(paysForLicenses(current) && {hasLicenses: true}),
-    lacksNetwork: current.cost.hosts.length > 0 && !("network" in current.scenario.oneTimeCosts),
-    lacksLicences: lacksLicenseCosts(current.cost),
-    forGrowth: current.cost.hosts.length && sumQuantity(forGrowth, "server"),
+    ...(isOnHosts && plan.cost.priceBooks && {isHybrid: true}),
+    ...(plan.cost.lines.some(isChargebackLine) && {hasChargeback: true}),
+    ...(paysForLicenses(plan) && {hasLicenses: true}),
+    lacksNetwork: plan.cost.hosts.length > 0 && !("network" in plan.scenario.oneTimeCosts),
+    lacksLicences: lacksLicenseCosts(plan.cost),
+    forGrowth: plan.cost.hosts.length && sumQuantity(forGrowth, "server"),
     ...(sumQuantity(forGrowth, "drives") > 0 && {hasDrivesForGrowth: true})
   };
 }
@@ -160,11 +158,11 @@ export function summarizeForecastCosts(
 const sumUsdOfOneTimeItems = (orders: readonly OrderItem[]): number =>
   roundToNearestCent(sum(orders, ({kind, upfront}) => (kind === "one-time" ? upfront : 0)));
 
-/** Lists the servers, drives and hosts in the first order that today's plan does not price. */
-export function listHardwareBoughtForGrowth({current, orders}: Pick<Ledger, "current" | "orders">): OrderItem[] {
+/** Lists the servers, drives and hosts in the first order that the BOM does not price. */
+export function listHardwareBoughtForGrowth({plan, orders}: Pick<Ledger, "plan" | "orders">): OrderItem[] {
   return orders.flatMap((item) => {
     if (item.month || (item.kind !== "server" && item.kind !== "drives")) return [];
-    const planned = current.cost?.hosts.find(({region}) => region === item.region);
+    const planned = plan.cost?.hosts.find(({region}) => region === item.region);
     const required = planned?.[item.kind === "server" ? "hosts" : "drives"].plan ?? 0;
     const quantity = Math.min(item.quantity, (item.total ?? item.quantity) - required);
     return quantity > 0 ? {...item, quantity, upfront: roundToCents((quantity * item.upfront) / item.quantity)} : [];

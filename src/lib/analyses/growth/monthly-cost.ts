@@ -4,9 +4,8 @@ import {group, sum} from "d3-array";
 import {exactCostSumFormula} from "../../common/engine/common-formulas.js";
 import {buildLowPlanHigh, lowPlanHighKeys} from "../../common/engine/estimates.js";
 import {memoize} from "../../common/engine/memoize.js";
-import type {CostLineItem} from "../../model/cost/cost.js";
-import {type BucketFillCurve, getFullTB, sumBucketTB, sumRetainedTB} from "../../model/plan/bucket-fill.js";
-import {getUsageShare} from "../../model/plan/periods.js";
+import {getMeter, isMetered} from "../../model/cost/metered.js";
+import {type BucketFillCurve, getUsageShare, listStoredShares} from "../../model/plan/bucket-fill.js";
 import {computeExistingHostDepreciation, sumHostDepreciation} from "./depreciation.js";
 import type {GrowthForecastMonth, MonthlyCost} from "./forecast-month.js";
 import type {OrderItem} from "./orders/item.js";
@@ -28,7 +27,7 @@ export function priceMonths(
   ownedUsd: number
 ): MonthlyCost[] {
   const ordersByMonth = group(orders, ({month}) => month);
-  const fullTB = months.map(({fleet, period: {plan}}) => getUsageShare(fleet, plan.scenario) * getFullTB(plan));
+  const storedShares = listStoredShares(months, fill);
   const getDepreciation = memoize(computeExistingHostDepreciation);
   const cents = {low: 0, plan: 0, high: 0};
 
@@ -37,13 +36,10 @@ export function priceMonths(
     if (!planned) return {cost: undefined, idle: 0, depreciation: 0, metered: 0, spent: undefined, paid: undefined};
 
     // The period's plan prices the usage of its largest fleet and a full bucket. The month pays for its share.
-    const storedTB = sumRetainedTB(fullTB.slice(0, index + 1), 0, fill);
-    const bucketShare = sumBucketTB(plan) ? Math.min(1, storedTB / sumBucketTB(plan)) : 1;
-    const getShare = ({kind, unit}: CostLineItem) =>
-      kind === "object" && unit.endsWith("B-month") ? bucketShare : getUsageShare(fleet, plan.scenario);
+    const usage = {storage: storedShares[index] ?? 1, traffic: getUsageShare(fleet, plan.scenario)};
     const lines = planned.lines.filter(isMetered);
     const metered = buildLowPlanHigh((bound) =>
-      roundToNearestCent(sum(lines, (line) => getShare(line) * line.month[bound]))
+      roundToNearestCent(sum(lines, (line) => usage[getMeter(line)] * line.month[bound]))
     );
 
     const {idle, rounding, share} = prepayments[index] as MonthlyServerAndCommitmentCost;
@@ -62,7 +58,3 @@ export function priceMonths(
     return {cost, idle, depreciation, metered: metered.plan, spent, paid};
   });
 }
-
-/** Returns whether a cost is billed by use. */
-export const isMetered = ({kind}: CostLineItem): boolean =>
-  kind === "object" || kind === "transfer" || kind === "metrics";

@@ -15,6 +15,7 @@ import type {RegionHosts} from "../../model/design/hosts.js";
 import {MAX_WORKLOAD_CLUSTERS} from "../../model/fleet/capacity-search.js";
 import {type FleetSize, withFleetSize} from "../../model/fleet/projection.js";
 import {scaleScenarioToClusterCount} from "../../model/placement/placement.js";
+import {isSizedForGrowth} from "../../model/plan/bom-plan.js";
 import {keepBucket, scaleBucket} from "../../model/plan/bucket-fill.js";
 import {type Capacity, type Ceiling, findCapacity} from "../../model/plan/capacity.js";
 import type {Period} from "../../model/plan/periods.js";
@@ -24,6 +25,7 @@ import type {Plan} from "../../model/plan/values.js";
 import {formatUsageOrCapacityNumber, readResource} from "../../notices/resources.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
+import {coversGrowth} from "./orders/schedule.js";
 
 /** The largest fleet that fits, and the resource that runs out next. */
 export interface MaxSupportedFleet {
@@ -47,6 +49,8 @@ export interface CapacityShortage extends MaxSupportedFleet {
 export interface Runway {
   /** The capacity of what is installed or, in a new plan, of the first order. */
   readonly initial: Capacity;
+  /** Returns the same hardware's capacity for fleets with a month's machines per cluster. */
+  readonly initialIn: (month: number) => Capacity;
   /** The shortages by month, and within a month by the number of workload clusters. */
   readonly shortages: readonly CapacityShortage[];
   /** Returns the start of `shortages`, through a month. It does not search the later months. */
@@ -76,15 +80,30 @@ export const getRunway = memoize(
   (forecast: GrowthForecast): Runway => createRunway(forecast, !runsOnKnownHosts(forecast.current))
 );
 
+/**
+ * Returns the runway of the BOM's hardware. It differs from `getRunway()` if the BOM includes an order that is due, or
+ * has less than the first order.
+ */
+export const getBomRunway = memoize((forecast: GrowthForecast): Runway => {
+  const {current, plan, stock, periods} = forecast;
+  const keepsPools = !runsOnKnownHosts(current);
+  const isOwned = stock.isBuilt || stock.isShort;
+  if (keepsPools && coversGrowth(forecast) && (!stock.isBuilt || stock.isShort))
+    return createRunway(forecast, true, [{start: 0, plan, design: plan.design}, ...periods]);
+
+  const includesOrder = stock.isShort || isSizedForGrowth(plan);
+  return isOwned && includesOrder ? createRunway(forecast, keepsPools, periods) : getRunway(forecast);
+});
+
 /** Returns the runway of the `room` fields in JSON, for which automatic pools are enlarged on any infrastructure. */
 export const getReleasedRunway = memoize(
   (forecast: GrowthForecast): Runway =>
     runsOnKnownHosts(forecast.current) ? getRunway(forecast) : createRunway(forecast, false)
 );
 
-function createRunway(forecast: GrowthForecast, keepsPools: boolean): Runway {
+function createRunway(forecast: GrowthForecast, keepsPools: boolean, hardware = listHardware(forecast)): Runway {
   const {months} = forecast;
-  const stages = listStages(forecast, keepsPools);
+  const stages = listStages(hardware, forecast, keepsPools);
 
   // A stage has no shortage before its start, so only the stages that start by a month are searched for it.
   const found: Found[] = [];
@@ -101,8 +120,11 @@ function createRunway(forecast: GrowthForecast, keepsPools: boolean): Runway {
   const listThrough = (month: number) =>
     searchThrough(month).flatMap(({shortage, isReached}) => (isReached && shortage.month <= month ? shortage : []));
 
+  const initialIn = (month: number) => (stages[0] as Stage).getCapacity(months[month] as GrowthForecastMonth);
+
   const runway = {
-    initial: (stages[0] as Stage).getCapacity(months[0] as GrowthForecastMonth),
+    initial: initialIn(0),
+    initialIn,
     listThrough,
     listPrevented: (month: number) =>
       searchThrough(Math.max(0, month - 1)).flatMap(({shortage, orderMonth}) => (orderMonth === month ? shortage : [])),
@@ -126,12 +148,18 @@ export const keepsMachinesPerCluster = ({clusters, machines}: FleetSize, today: 
 
 type Hardware = Pick<Period, "start" | "plan" | "design">;
 
-function listStages({current, stock, periods, months, growth}: GrowthForecast, keepsPools: boolean): Stage[] {
+/** Lists what the user has, if anything, and then the hardware of each period. */
+function listHardware({current, stock, periods}: GrowthForecast): readonly [Hardware, ...Hardware[]] {
   const installed = findInstalled(current) ?? current;
   const opening = {start: 0, plan: installed, design: {...installed.design, hosts: stock.hosts}};
-  const [first, ...later]: readonly [Hardware, ...Hardware[]] =
-    stock.isBuilt || stock.isShort ? [opening, ...periods] : periods;
+  return stock.isBuilt || stock.isShort ? [opening, ...periods] : periods;
+}
 
+function listStages(
+  [first, ...later]: readonly [Hardware, ...Hardware[]],
+  {current, stock, months, growth}: GrowthForecast,
+  keepsPools: boolean
+): Stage[] {
   // All months share one scenario to scale, unless machines grow at a different rate than clusters.
   const getTemplate = memoize(({fleet}: GrowthForecastMonth) =>
     keepsMachinesPerCluster(fleet, growth.scenario) ? growth.scenario : withFleetSize(growth.scenario, fleet)

@@ -17,6 +17,7 @@ import {formatServerCounts, formatServerSpec, getServerSpec} from "../../inputs/
 import {listEnvironmentsOfSubfleet} from "../../model/base/environments.js";
 import {findConfiguration, serverModelIdBySizeSetting} from "../../model/cost/server-models.js";
 import {clusterPoolRoles} from "../../model/nodes/cluster-choices.js";
+import {getInputs, replan} from "../../model/plan/bom-plan.js";
 import {isProvidedByManagedService, plan} from "../../model/plan/plan.js";
 import type {Plan} from "../../model/plan/values.js";
 import type {PoolRow} from "./pool-rows.js";
@@ -105,13 +106,13 @@ export function fixUndersizedPools(
   return edits.length ? {pools: editPools(planned, catalog, edits)} : undefined;
 }
 
-const planWithEnlargedPools = memoize(({scenario}: Plan, catalog: Catalog) =>
-  plan(scenario, catalog, {enlargesChosenPools: true})
+const planWithEnlargedPools = memoize((planned: Plan, catalog: Catalog) =>
+  plan(getInputs(planned), catalog, {enlargesChosenPools: true})
 );
 
 /** Returns the changes that fix a plan's whole design, so that only its utilization follows the fleet. */
 export function lockHardware(planned: Plan, catalog: Catalog): ScenarioInput {
-  const {scenario, management} = planned;
+  const {management} = planned;
   const rows = listPoolRows(planned, catalog);
   // A choice for a pool that the plan lacks has no effect, but would add that pool to a locked cluster.
   const pools = editPools(
@@ -135,7 +136,7 @@ export function lockHardware(planned: Plan, catalog: Catalog): ScenarioInput {
     managementClusters: management.clusters,
     ...lockServers(planned)
   };
-  const {layout} = plan({...scenario, ...locked}, catalog).management;
+  const {layout} = plan({...getInputs(planned), ...locked}, catalog).management;
   return layout === management.layout ? locked : {...locked, layout: management.layout};
 }
 
@@ -171,5 +172,5 @@ export function resetHardware({lockHardware: isLocked, server}: Scenario): {
 /** Returns the plan that Headroom would make without the user's choices of hardware. */
 export const planAutomaticHardware = memoize(
   (planned: Plan, catalog: Catalog): Plan =>
-    planned.scenario.pools.length ? plan({...planned.scenario, pools: [], lockHardware: false}, catalog) : planned
+    planned.scenario.pools.length ? replan(planned, {pools: [], lockHardware: false}, catalog) : planned
 );

@@ -18,8 +18,7 @@ export interface OverviewPageDetails {
 
 /** Computes the utilization and the failure tolerance for the Overview page. */
 export function computeOverviewPageDetails(forecast: GrowthForecast): OverviewPageDetails {
-  const {catalog} = forecast;
-  const plan = forecast.current;
+  const {catalog, plan} = forecast;
   return {
     migrations: describeMigrations(forecast),
     utilization: listNearestResources(forecast),

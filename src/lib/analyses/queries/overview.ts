@@ -1,7 +1,7 @@
 // Summarizes a growth forecast for the Overview, the BOM page and the decision memo.
 
-import {getPlanHardwareTotals} from "../../model/plan/plan.js";
-import type {Plan} from "../../model/plan/values.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import {nameBottleneck} from "../../notices/resources.js";
 import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
 import type {FirstOrder} from "../bom/purchases.js";
 import {findForecastMisses, type RequirementMiss} from "../designs/assessment/requirements.js";
@@ -14,13 +14,7 @@ import {describeOutgrownServers, type ForecastCostTotals, findExtraHostPurchase}
 import {describeOrders} from "../growth/next-order.js";
 import type {OrderItem} from "../growth/orders/item.js";
 import {getFirstOrder} from "../growth/orders/pending.js";
-import {coversGrowth} from "../growth/orders/schedule.js";
-import {
-  describeHardwareToReserveNow,
-  findLargestPlanOnInitialHardware,
-  findRestOfFirstOrder,
-  type HardwareToReserveNow
-} from "../growth/reserve.js";
+import {getBomRunway, getRunway} from "../growth/runway.js";
 import {describeChangeSinceApproval} from "../growth/since-approval.js";
 
 /** The capacity, cost and action plan that the Overview page shows. */
@@ -29,17 +23,6 @@ export interface OverviewPageGrowthForecast extends Pick<RemainingCapacityForeca
   readonly money: ForecastCostTotals | undefined;
   readonly addedPurchase: HardwarePrepurchasedForGrowth | undefined;
   readonly firstOrder: FirstOrder<OrderItem>;
-  /** The size of the first period's design, or `undefined` if it has the nodes that are required today. */
-  readonly firstOrderTotals: {readonly managementClusters: number; readonly vcpu: number} | undefined;
-  readonly reserve: HardwareToReserveNow | undefined;
-  /**
-   * The largest future fleet that the hardware reserved today must support, the hardware that it inherits, and the
-   * rest of the first order. It is `undefined` if no hardware is reserved for growth.
-   */
-  readonly reservedFor:
-    | (Pick<Plan, "scenario" | "constraints"> & {readonly rest: HardwarePrepurchasedForGrowth | undefined})
-    | undefined;
-
   /** The next order and the paragraph below it. It is `undefined` unless the user has approved or existing hardware. */
   readonly nextOrder: {readonly heading: string; readonly lead: string} | undefined;
   readonly actions: readonly ActionPlanStep[];
@@ -51,35 +34,27 @@ export interface OverviewPageGrowthForecast extends Pick<RemainingCapacityForeca
 /** Extracts the capacity, cost and action plan for the Overview page from a forecast. */
 export function buildOverviewPageGrowthForecast(forecast: GrowthForecast): OverviewPageGrowthForecast {
   const {money, catalog} = forecast;
-  const plan = forecast.current;
-  const {enough, months, shortages} = forecastRemainingCapacity(forecast);
-  const reserved = findLargestPlanOnInitialHardware(forecast);
+  const {plan} = forecast;
+  const runway = getBomRunway(forecast);
+  const {enough, months, shortages} = forecastRemainingCapacity(forecast, runway);
   return {
     enough,
     months,
     shortages,
     money,
     addedPurchase: findExtraHostPurchase(plan, money),
-    firstOrderTotals: coversGrowth(forecast) ? sumFirstOrder(forecast.periods[0].plan) : undefined,
     firstOrder: getFirstOrder(forecast),
-    reserve: describeHardwareToReserveNow(forecast),
-    reservedFor: reserved && {
-      scenario: reserved.scenario,
-      constraints: reserved.constraints,
-      rest: findRestOfFirstOrder(forecast, reserved)
-    },
-
     nextOrder:
       forecast.installed.length || plan.scenario.approved
         ? {
             heading: describeOrders(forecast),
-            lead: describeChangeSinceApproval(forecast) || buildForecastHeadline(forecast).lead
+            lead: describeChangeSinceApproval(forecast) || describeOwnedCapacity(forecast)
           }
         : undefined,
     actions: buildActionPlan(forecast, catalog),
     misses: findForecastMisses(forecast),
     verdict: [
-      describeEtcdQuotaAlarm(plan, catalog),
+      describeEtcdQuotaAlarm(forecast.current, catalog),
       money && describeOutgrownServers(money, catalog),
       buildForecastHeadline(forecast).heading
     ]
@@ -88,7 +63,15 @@ export function buildOverviewPageGrowthForecast(forecast: GrowthForecast): Overv
   };
 }
 
-const sumFirstOrder = (planned: Plan) => ({
-  managementClusters: planned.management.clusters,
-  vcpu: getPlanHardwareTotals(planned).vcpu.plan
-});
+/** Says how far the user's hardware goes. The key figures give the capacity of the BOM, which can include an order. */
+function describeOwnedCapacity(forecast: GrowthForecast): string {
+  const {catalog} = forecast;
+  const runway = getRunway(forecast);
+  if (runway === getBomRunway(forecast)) return buildForecastHeadline(forecast).lead;
+
+  const ceiling = runway.initial.within();
+  const bottleneck = nameBottleneck(ceiling, runway.initial, catalog);
+  return ceiling.bottleneck
+    ? formatMessage(catalog, "answer/owned-room", {clusters: ceiling.clusters, bottleneck})
+    : "";
+}

@@ -1,5 +1,6 @@
 // Answers the slow questions about node pools: the fleet size at which each is full or grows.
 
+import {isSizedForGrowth} from "../../model/plan/bom-plan.js";
 import {getCapacity, type PoolCapacity} from "../../model/plan/capacity.js";
 import {getInstalledCapacity} from "../../model/plan/existing-design.js";
 import type {GrowthForecast} from "../growth/forecast.js";
@@ -11,14 +12,12 @@ export interface PoolOutlook {
 }
 
 export function computePoolOutlook(forecast: GrowthForecast): PoolOutlook {
-  const {catalog} = forecast;
-  const planned = forecast.current;
+  const {catalog, plan: planned} = forecast;
+  // Running nodes are measured as they are, unless the BOM already adds to them for growth.
+  const capacity = (!isSizedForGrowth(planned) && getInstalledCapacity(forecast.current)) || getCapacity(planned);
   return {
     capacities: Object.fromEntries(
-      listPoolRows(planned, catalog).map((row) => [
-        getPoolKey(row),
-        (getInstalledCapacity(planned) ?? getCapacity(planned)).ofPool(row.lineIds)
-      ])
+      listPoolRows(planned, catalog).map((row) => [getPoolKey(row), capacity.ofPool(row.lineIds)])
     )
   };
 }

@@ -2,8 +2,8 @@
 
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import {getTodaysPlan, planBom} from "../../model/plan/bom-plan.js";
 import {hasOwnedPools} from "../../model/plan/existing-design.js";
-import {plan} from "../../model/plan/plan.js";
 import {type Offer, priceOffer} from "../designs/offers/offer.js";
 import {editPools, type PoolEdit} from "../hardware/edits.js";
 import {getPoolKey} from "../hardware/pool-rows.js";
@@ -28,7 +28,7 @@ export interface WorkloadClusterQuery extends Pick<WorkloadClusterDataTables, "r
 
 /** @param uncertainty a URL query string whose `u.*` parameters configure the simulation */
 export function computePoolP90(input: ScenarioInput, catalog: Catalog, today: string, uncertainty = ""): PoolP90 {
-  const planned = plan(input, catalog);
+  const planned = planBom(input, catalog);
   const simulation = simulatePoolLoads(planned, catalog, parseSimulationUrlQuery(uncertainty).uncertainty);
   const edits = sizeForP90(planned, catalog, simulation);
   const canOffer = edits.length > 0 && planned.cost && !hasOwnedPools(planned);
@@ -45,8 +45,8 @@ export function computeLoadRanges(
   uncertainty: string,
   workload?: WorkloadClusterQuery
 ): LoadRanges {
-  const planned = plan(input, catalog);
+  const planned = planBom(input, catalog);
   return workload
-    ? simulateWorkloadClusterRanges(planned, workload.settings, {catalog, reference: workload.reference})
+    ? simulateWorkloadClusterRanges(getTodaysPlan(planned), workload.settings, {catalog, reference: workload.reference})
     : simulateManagementClusterRanges(planned, catalog, parseSimulationUrlQuery(uncertainty).uncertainty);
 }

@@ -3,12 +3,13 @@
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {resolveForecastInputs} from "../../model/fleet/projection.js";
+import {deriveBomPlan} from "../../model/plan/bom-plan.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
 import {type FleetGrowthMonteCarloResults, simulateGrowthRisk} from "../risk/growth-risk.js";
 import {parseSimulationUrlQuery} from "../risk/link.js";
 import {keepValidDistributionOverrides} from "../risk/overrides.js";
 import {listUncertainModelParameters} from "../risk/parameters.js";
-import {type MonteCarloReportWithRawSamples, simulatePlanRisk} from "../risk/risk.js";
+import {getCostRatioToToday, type MonteCarloReportWithRawSamples, simulatePlanRisk} from "../risk/risk.js";
 import {computeOutcomeSensitivity, type OutcomeSensitivity, planAtParameterExtremes} from "../risk/sensitivity.js";
 
 /** Reads the simulation settings of a URL query string, and drops the ranges that do not apply to the plan. */
@@ -36,7 +37,15 @@ export function simulateCostSensitivity(
   uncertainty: string
 ): OutcomeSensitivity {
   const run = simulateScenario(input, catalog, uncertainty);
-  return computeOutcomeSensitivity("month", run, planAtParameterExtremes(input, catalog, run.risk.parameters));
+  const sensitivity = computeOutcomeSensitivity(
+    "month",
+    run,
+    planAtParameterExtremes(input, catalog, run.risk.parameters)
+  );
+
+  const ratio = getCostRatioToToday(deriveBomPlan(run.risk.plan));
+  const bars = sensitivity.bars.map((bar) => ({...bar, atFrom: ratio * bar.atFrom, atTo: ratio * bar.atTo}));
+  return {...sensitivity, base: ratio * sensitivity.base, bars};
 }
 
 /**

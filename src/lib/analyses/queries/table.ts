@@ -34,6 +34,10 @@ export const queries = {
     run: async ({forecast}: Context) =>
       (await import("../growth/limits-forecast.js")).buildLimitUtilizationForecast(forecast())
   },
+  disks: {
+    worker: "forecast",
+    run: async ({forecast}: Context) => (await import("./disks.js")).listFinalDiskTargets(forecast())
+  },
   approval: {
     worker: "forecast",
     run: async ({forecast}: Context) => (await import("../growth/approve.js")).approvePlan(forecast())
@@ -121,7 +125,7 @@ export const queries = {
   nkpGuidance: {
     worker: "forecast",
     run: async ({forecast, catalog, today}: Context) =>
-      (await import("../designs/offers/nkp-guidance.js")).describeNkpClusterGuidance(forecast().current, catalog, today)
+      (await import("../designs/offers/nkp-guidance.js")).describeNkpClusterGuidance(forecast().plan, catalog, today)
   },
   ineffectiveOverrides: {
     worker: "offers",

@@ -3,6 +3,7 @@
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScalingGuideTierId} from "../../inputs/catalog/vocabulary.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import {getTodaysPlan, planBom} from "../../model/plan/bom-plan.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
 import {describeInfeasibilityOrExceededLimit} from "../../notices/summary.js";
 import {buildBom} from "../bom/bom.js";
@@ -38,11 +39,12 @@ export function withoutFleetSize({clusters, machines, classes, ...settings}: Sce
  * @param isPriced whether to include the BOM totals, which doubles the time to plan a fleet
  */
 export function summarizePlanForScaleMap(planned: Plan, catalog: Catalog, isPriced: boolean): ScaleMapPlanSummary {
+  const today = getTodaysPlan(planned);
   const closest = planned.limits.find(({id}) => id === planned.binding);
   return {
-    clusters: planned.scenario.clusters,
-    machines: planned.scenario.machines,
-    tier: planned.tier.id,
+    clusters: today.scenario.clusters,
+    machines: today.scenario.machines,
+    tier: today.tier.id,
     managementClusters: planned.management.clusters,
     closestLimit: closest?.label ?? "None",
     utilization: closest?.utilisation ?? 0,
@@ -64,5 +66,9 @@ export function planFleetSizesForScaleMap(
   catalog: Catalog,
   isPriced: boolean
 ): ScaleMapPlanSummary[] {
-  return fleets.map((fleet) => summarizePlanForScaleMap(plan({...settings, ...fleet}, catalog), catalog, isPriced));
+  // The management clusters of a first order are those of today's plan, so only prices need the slower one.
+  const planFleet = isPriced ? planBom : plan;
+  return fleets.map((fleet) =>
+    summarizePlanForScaleMap(planFleet({...settings, ...fleet}, catalog), catalog, isPriced)
+  );
 }

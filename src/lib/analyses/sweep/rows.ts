@@ -23,7 +23,8 @@ import {
   resolvePriceBookId,
   resolvePriceBookIds
 } from "../../inputs/scenario/scenario.js";
-import {type Plan, plan} from "../../model/plan/plan.js";
+import {getInputs, planBom} from "../../model/plan/bom-plan.js";
+import type {Plan} from "../../model/plan/plan.js";
 import {listNotices} from "../../notices/plan-notices.js";
 import {
   countSweepScenarios,
@@ -57,7 +58,7 @@ function* generateRows({grid, shard, catalog, books}: SweepRunInputs): Generator
     const problem = findConflictBetweenScenarioFields(input) ?? findOverrideProblem(input, catalog);
     const priceBook = resolvePriceBookId(input);
     const result = problem ? undefined : planScenario(input);
-    const scenario = result?.scenario ?? {...input, priceBook};
+    const scenario = result ? getInputs(result) : {...input, priceBook};
     yield {
       row: index + 1,
       ...common,
@@ -194,7 +195,7 @@ export function createSweepPlanner(
   };
   const getCatalog = memoize((...ids: PriceBookId[]) => withPriceBooks(unpricedCatalog, ids.map(getBook)));
 
-  return (input) => plan(input, getCatalog(...resolvePriceBookIds(input)));
+  return (input) => planBom(input, getCatalog(...resolvePriceBookIds(input)));
 }
 
 /** One of the contiguous slices into which a sweep is split, such as 2 (`index`) of 4 (`of`). `index` starts at 1. */

@@ -88,6 +88,13 @@ export const growthFields = {
     Calendar months from ordering hardware to using it, including racking and installation. Confirm the lead time with your vendor.`,
   leadDays: defineField("Growth", "Lead time buffer", defineIntegerConstraints(0, 365, "days"), 0)`
     Calendar days to add to the hardware lead time.`,
+  sizedFor: defineField(
+    "Growth",
+    "Size the BOM for",
+    defineChoiceConstraints(["first-order", "today"], {"first-order": "The first order", today: "Today's fleet"}),
+    "today"
+  )`
+    The hardware that the BOM shows: the first order, which covers growth through the first purchase period, or only what today's fleet requires. Orders and the TCO are the same with either. New plans on the site use the first order.`,
   fiscalYearStart: defineField(
     "Growth",
     "Fiscal year start",

@@ -20,9 +20,10 @@ const withGlobalTier = {
   centraliseMetrics: true
 } as const;
 
-const xl: ScaleTierPreset = {id: "xl", label: "XL", input: {clusters: 1_800, machines: 45_000, ...withGlobalTier}};
+/** The settings with which the site starts every plan. Links, files and flags without them keep their released meaning. */
+export const newPlanSettings = {sizedFor: "first-order"} as const satisfies ScenarioInput;
 
-export const scaleTierPresets: readonly ScaleTierPreset[] = [
+const examples: readonly ScaleTierPreset[] = [
   {id: "small", label: "Small", input: {clusters: 15, machines: 300, observabilityNodes: "own"}},
   {
     id: "medium",
@@ -34,12 +35,17 @@ export const scaleTierPresets: readonly ScaleTierPreset[] = [
     label: "Large",
     input: {clusters: 300, machines: 6_000, etcdNodes: "own", observabilityNodes: "own", controllerNodes: "own"}
   },
-  xl,
+  {id: "xl", label: "XL", input: {clusters: 1_800, machines: 45_000, ...withGlobalTier}},
   {id: "extreme", label: "Extreme", input: {clusters: 5_000, machines: 125_000, ...withGlobalTier}}
 ];
 
+export const scaleTierPresets: readonly ScaleTierPreset[] = examples.map((preset) => ({
+  ...preset,
+  input: {...preset.input, ...newPlanSettings}
+}));
+
 /** The example scenario that the site shows if the URL has no query string. */
-export const initialExampleScenario: ScenarioInput = xl.input;
+export const initialExampleScenario: ScenarioInput = scaleTierPresets.find(({id}) => id === "xl")?.input ?? {};
 
 /** Returns a scenario without the settings that it inherited unchanged from an example scenario. */
 export function omitSettingsInheritedFromExample(

@@ -64,6 +64,7 @@ const fleetSettingKeys = [
   "globalRegion",
   "profileGrowth",
   "growthEvents",
+  "sizedFor",
   "commitment",
   "pools",
   "discountPercent",

@@ -64,11 +64,18 @@ const explanationEvaluator: Evaluator<Explanation> = {
   pickRepresentative: numberEvaluator.pickRepresentative
 };
 
+/** Returns the explanation to use in place of a scenario input. */
+export type InputExplainer = (input: Explanation) => Explanation;
+
 /**
  * Runs model code so that every number in the result is an `Explanation`: a tree of the formulas and sources behind it.
  */
-export function evaluateWithExplanations<T>(run: () => T): WithValuesAsExplanations<T> {
-  return withEvaluator(explanationEvaluator, run);
+export function evaluateWithExplanations<T>(run: () => T, explainInput?: InputExplainer): WithValuesAsExplanations<T> {
+  if (!explainInput) return withEvaluator(explanationEvaluator, run);
+
+  const fromScenario: Evaluator<Explanation>["fromScenario"] = (...input) =>
+    explainInput(explanationEvaluator.fromScenario(...input));
+  return withEvaluator({...explanationEvaluator, fromScenario}, run);
 }
 
 /** The type `T` with every nested `ModelValue` replaced by its explanation. */

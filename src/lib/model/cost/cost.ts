@@ -64,6 +64,7 @@ import {
   userEnteredProvenance,
   type WorkloadLicenseCost
 } from "./licenses.js";
+import {applyUsage} from "./metered.js";
 import {
   attributeCostToBomLine,
   attributeCostToRegion,
@@ -149,8 +150,7 @@ export function computeCostTotals(plan: PlanForPricing, pricing: PricingContext)
   const infrastructure = priceInfrastructure(plan, pricing);
   const metrics = priceManagedMetrics(getRegionPricing(GLOBAL_REGION, pricing));
   const lines = [
-    ...infrastructure.lines,
-    ...metrics.lines,
+    ...[...infrastructure.lines, ...metrics.lines].map((line) => applyUsage(line, pricing.usage)),
     ...priceManagementLicenses(() => summarizeProvisionedHardware(plan, infrastructure, pricing).lines, pricing),
     ...priceUserCosts(pricing.scenario)
   ];

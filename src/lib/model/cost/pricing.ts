@@ -76,7 +76,9 @@ export interface RateContext {
 }
 
 /** The price book, scenario and data catalog that are passed to every price lookup. */
-export interface PricingContext extends RateContext, Pick<DesignConstraints, "serverModel" | "hasDrives" | "packing"> {
+export interface PricingContext
+  extends RateContext,
+    Pick<DesignConstraints, "serverModel" | "hasDrives" | "packing" | "usage"> {
   readonly scenario: Scenario;
   /** The context of each price book if a hybrid fleet has several. Each scenario has only the regions of its book. */
   readonly parts?: readonly PricingContext[];
@@ -103,7 +105,7 @@ export interface PeriodBill {
 export function createPricingContext(
   scenario: Scenario,
   catalog: Catalog,
-  {serverModel, hasDrives, packing, deployed, enlargesChosenPools = false}: DesignConstraints = {},
+  {serverModel, hasDrives, packing, usage, deployed, enlargesChosenPools = false}: DesignConstraints = {},
   forecast?: () => readonly PeriodBill[]
 ): PricingContext | undefined {
   const {prices: book} = catalog;
@@ -119,6 +121,7 @@ export function createPricingContext(
     serverModel,
     hasDrives,
     packing,
+    usage,
     outgrowsChosenServers: enlargesChosenPools || deployed !== undefined || serverModel !== undefined,
     held: deployed?.hosts,
     forecast

@@ -68,6 +68,8 @@ export interface DesignConstraints {
   readonly enlargesChosenPools?: boolean;
   /** The contents of the metrics bucket. By default, it holds a full retention period of this fleet's samples. */
   readonly bucket?: BucketContents | undefined;
+  /** The usage at which metered costs are priced. By default, it is this fleet's, with a full bucket. */
+  readonly usage?: MeteredUsage | undefined;
   /** The management clusters to plan for, even if the fleet needs more. */
   readonly placement?: readonly SubfleetPlacement[] | undefined;
   /**
@@ -87,6 +89,12 @@ export interface DesignConstraints {
   readonly packing?: VmToServerBinPackingResult | undefined;
   /** Whether a management cluster can have more machines than any benchmark has tested. */
   readonly ignoresMachineBenchmark?: boolean;
+}
+
+/** A purchase period's average usage, as fractions of a plan's traffic and of its bucket. */
+export interface MeteredUsage {
+  readonly traffic: number;
+  readonly storage: number;
 }
 
 /** What a metrics bucket must hold while the fleet's size changes. */

@@ -39,6 +39,7 @@ import {getNodeCatalog, holds} from "../nodes/node-catalog.js";
 import {sizeNodeGroupsForEstimatedLoad} from "../nodes/node-groups.js";
 import {computeRequiredDisk} from "../nodes/required-size.js";
 import type {NamedSubfleet} from "./cluster-count.js";
+import {restoreFormulas} from "./draft-formulas.js";
 import {enlargeOwnedPools} from "./owned-pools.js";
 
 /** Gives a subfleet's management clusters the node pools of their deployed counterparts, enlarged where necessary. */
@@ -96,6 +97,8 @@ function carryOverCluster(
     downsizes && isSmaller(automatic, deployed)
       ? automatic.map((pool) => keepDisks(pool, findPool(deployed, pool.role)))
       : carryOverPools(deployed, automatic, demand, isDraft);
+  if (isDraft)
+    return pools.map((pool) => restoreFormulas(pool, findPool(automatic, pool.role), findPool(deployed, pool.role)));
   return keeps ? pools.map((pool) => keepIfEnlarged(pool, findPool(deployed, pool.role))) : pools;
 }
 
@@ -128,10 +131,10 @@ function keepIfEnlarged<Pool extends NodePool>(pool: Pool, deployed: Pool | unde
 export function carryOverGlobalTier(
   sized: readonly TraceableBomLine[],
   required: readonly TraceableBomLine[],
-  {deployed, keeps, downsizes}: DesignConstraints
+  {deployed, keeps, downsizes, isDraft}: DesignConstraints
 ): readonly TraceableBomLine[] {
   if (!deployed) return sized;
-  return sized.flatMap((pool, index): TraceableBomLine | [] => {
+  const pools = sized.flatMap((pool, index): TraceableBomLine | [] => {
     const current = deployed.globalTier.find(({id}) => id === pool.id);
     if (pool.objectTB) return pool;
     if (!current) return keeps === "all" ? [] : pool;
@@ -159,6 +162,12 @@ export function carryOverGlobalTier(
       : keepPool(old, pool, usages);
     return keeps ? keepIfEnlarged(next, old) : next;
   });
+
+  const findSame = ({id}: TraceableBomLine, others: readonly TraceableBomLine[]) =>
+    others.find((other) => other.id === id);
+  return isDraft
+    ? pools.map((pool) => restoreFormulas(pool, findSame(pool, sized), findSame(pool, deployed.globalTier)))
+    : pools;
 }
 
 const planned = (range: LowPlanHigh<ModelValue>): number => toNumberFromOneSample(range.plan);

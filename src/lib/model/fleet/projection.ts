@@ -30,7 +30,7 @@ import {scaleScenarioToClusterCount} from "../placement/placement.js";
  */
 export type ResolvedFleetGrowthSettings = Pick<
   Scenario,
-  Exclude<GrowthFieldKey, "startsOnDelivery" | "fiscalYearStart" | "profileGrowth" | "growthEvents">
+  Exclude<GrowthFieldKey, "startsOnDelivery" | "sizedFor" | "fiscalYearStart" | "profileGrowth" | "growthEvents">
 > & {
   readonly clustersPercent: number;
   readonly step: number;

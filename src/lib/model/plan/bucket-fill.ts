@@ -9,7 +9,7 @@ import {countMonthsUntil} from "../base/forecast-dates.js";
 import {estimateBucketFill} from "../demand/long-term-metrics.js";
 import type {BucketContents} from "../design/design.js";
 import {isCalculatedMetricsBucket} from "../fleet/carry-over.js";
-import type {GrowthForecastInputs} from "../fleet/projection.js";
+import type {FleetSize, GrowthForecastInputs} from "../fleet/projection.js";
 import {listExistingNodeGroups} from "../nodes/existing-nodes.js";
 import type {Plan} from "./values.js";
 
@@ -62,6 +62,20 @@ export function sumRetainedTB(fullTB: readonly number[], monthsLater: number, fi
   const oldest = sizes.length + monthsLater;
   const written = sum(sizes, (size, month) => size * (fill(oldest - month) - fill(oldest - month - 1)));
   return fill.isFull ? written + (sizes[0] ?? 0) * (1 - fill(oldest)) : written;
+}
+
+/** Returns a month's metered usage, such as samples and traffic, as a fraction of that at the period's peak. */
+export const getUsageShare = (fleet: FleetSize, peak: FleetSize): number => fleet.machines / peak.machines;
+
+/** Returns the fraction of its period's bucket that is in use in each month, starting with month 0. */
+export function listStoredShares(
+  months: readonly {readonly fleet: FleetSize; readonly period: {readonly plan: Plan}}[],
+  fill: BucketFillCurve
+): number[] {
+  const fullTB = months.map(({fleet, period: {plan}}) => getUsageShare(fleet, plan.scenario) * getFullTB(plan));
+  return months.map(({period: {plan}}, index) =>
+    sumBucketTB(plan) ? Math.min(1, sumRetainedTB(fullTB.slice(0, index + 1), 0, fill) / sumBucketTB(plan)) : 1
+  );
 }
 
 /** Returns the contents with which a plan's bucket keeps its size, or `undefined` without a bucket. */

@@ -22,7 +22,7 @@ import {
   withFleetSize
 } from "../fleet/projection.js";
 import {evaluateFleet} from "../fleet/resolve-design.js";
-import {getBucketFill, getFullTB, keepBucket, projectBucket, sumBucketTB} from "./bucket-fill.js";
+import {getBucketFill, getFullTB, getUsageShare, keepBucket, projectBucket, sumBucketTB} from "./bucket-fill.js";
 import {type PlacedPlan, placeFleet} from "./scale-out.js";
 import type {Plan} from "./values.js";
 
@@ -63,8 +63,12 @@ export interface PeriodInputs {
   readonly planFleet: (scenario: Scenario, constraints: DesignConstraints) => Plan;
 }
 
-/** Divides the planning horizon into periods, and designs each one on the hardware of the one before. */
-export function planPeriods(inputs: PeriodInputs): Periods {
+/**
+ * Divides the planning horizon into periods, and designs each one on the hardware of the one before.
+ *
+ * @param limit the number of periods after which to stop
+ */
+export function planPeriods(inputs: PeriodInputs, limit = Infinity): Periods {
   const {growth, stock} = inputs;
   const {horizon} = growth.settings;
   const approved = findApprovedCalendar(growth);
@@ -94,7 +98,7 @@ export function planPeriods(inputs: PeriodInputs): Periods {
       start = end;
       if (approved) covers = undefined;
     }
-  } while (start < horizon || !periods.length);
+  } while ((start < horizon && periods.length < limit) || !periods.length);
 
   return {periods: periods as [Period, ...Period[]], periodsFrom};
 }
@@ -233,9 +237,6 @@ function resize(
 /** Returns whether a plan has a node that is larger than its servers. */
 export const outgrowsServers = ({cost, design}: Plan): boolean =>
   Boolean(cost?.unpriced.length) || design.hosts.some((hosts) => findOversizedVm(design, hosts));
-
-/** Returns a month's metered usage, such as samples and traffic, as a fraction of that at the period's peak. */
-export const getUsageShare = (fleet: FleetSize, peak: FleetSize): number => fleet.machines / peak.machines;
 
 function sizeBucket(
   span: Span,

@@ -27,12 +27,18 @@ import {price} from "../cost/price.js";
 import {createPricingContext, type PeriodBill, type PricingContext} from "../cost/pricing.js";
 import {provisionDesign} from "../cost/provision.js";
 import type {ManagementClusterDemand} from "../demand/demand.js";
-import type {DesignConstraints, ManagementClusterDesign, SubfleetPlacement, TraceableDesign} from "../design/design.js";
+import type {
+  DesignConstraints,
+  ManagementClusterDesign,
+  MeteredUsage,
+  SubfleetPlacement,
+  TraceableDesign
+} from "../design/design.js";
 import {evaluate} from "../evaluation/evaluate.js";
 import {resolveGrowth} from "../fleet/calendar.js";
 import {findLimitForcingMoreManagementClusters} from "../fleet/cluster-count.js";
 import {checkProviderQuotas, sumManagementResourcesByRegion} from "../fleet/quotas.js";
-import {hasBuiltClusters, resolveDesign} from "../fleet/resolve-design.js";
+import {hasBuiltClusters, type ResolvedDesign, resolveDesign} from "../fleet/resolve-design.js";
 import {summarizeDesign, type UnpricedPlanWithSizingDetails} from "../fleet/size-fleet.js";
 import {toPlacement} from "../fleet/subfleets.js";
 import {chooseHubCounts, leavesCountToPrices} from "./hub-count.js";
@@ -70,6 +76,25 @@ export function buildTraceablePlan(
       ? undefined
       : lazy(() => listPeriodBills(scenario, catalog, constraints));
   const pricing = constraints.isUnpriced ? undefined : createPricingContext(scenario, catalog, constraints, forecast);
+  return assemblePlan({scenario, catalog, resolved, pricing}, constraints);
+}
+
+/** Prices the same design at another usage. It is faster than planning again with the `usage` constraint. */
+export function priceUsage(planned: Plan, usage: MeteredUsage): Plan {
+  const {catalog, resolved, pricing} = getPlanOrigin(planned);
+  const parts = {scenario: planned.scenario, catalog, resolved, pricing: pricing && {...pricing, usage}};
+  return evaluateAsNumbers(() => assemblePlan(parts, {...planned.constraints, usage}));
+}
+
+interface PlanParts extends Pick<PlanOrigin, "catalog" | "resolved" | "pricing"> {
+  readonly scenario: Scenario;
+}
+
+/** Prices and evaluates a resolved design. */
+function assemblePlan(
+  {scenario, catalog, resolved, pricing}: PlanParts,
+  constraints: DesignConstraints
+): TraceablePlan {
   const {bill, ...priced} = price(resolved.design, resolved.demand, pricing);
 
   const hosted = lazy(() => {
@@ -113,7 +138,7 @@ export function buildTraceablePlan(
     planned,
     sizing,
     pricing,
-    placement: resolved.placement,
+    resolved,
     catalog,
     evaluator: getActiveEvaluator()
   });
@@ -156,7 +181,7 @@ export interface PlanOrigin {
   readonly sizing: UnpricedPlanWithSizingDetails;
   readonly catalog: Catalog;
   readonly pricing: PricingContext | undefined;
-  readonly placement: DesignConstraints["placement"];
+  readonly resolved: ResolvedDesign;
   readonly evaluator: Evaluator;
 }
 
@@ -182,8 +207,8 @@ function findPublishedSizes(
 
 /** Returns the layout of each subfleet and the regions of its management clusters. It needs no hardware. */
 export function getPlacement(planned: Pick<TraceablePlan, "evaluation">): SubfleetPlacement[] {
-  const {sizing, placement} = getPlanOrigin(planned);
-  return sizing.subfleets.map((subfleet) => toPlacement(subfleet, {placement}));
+  const {sizing, resolved} = getPlanOrigin(planned);
+  return sizing.subfleets.map((subfleet) => toPlacement(subfleet, {placement: resolved.placement}));
 }
 
 /** Returns whether a plan has more management clusters than today's fleet needs, to last its first purchase period. */

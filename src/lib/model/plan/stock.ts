@@ -24,7 +24,7 @@ export function findStock(current: Plan): Stock {
     ...(hosts.length ? [checkHosts(hosts)] : [])
   ];
   const isShort = !owned.every((check) => check(current));
-  const checks = [...(isShort ? [] : owned), ...checkChoices(current)];
+  const checks = [...(isShort ? [] : owned), ...checkChoices(current), ...(installed ? [] : checkGuide(current))];
 
   return {
     hosts,
@@ -115,4 +115,14 @@ function checkChoices({design, scenario}: Plan): Check[] {
   ];
   const chosen = listChosen(design);
   return chosen.length ? [(planned) => listChosen(planned.design).every((choice) => chosen.includes(choice))] : [];
+}
+
+/** The guide's tiers already leave room, so its hardware lasts until the load outgrows it or the fleet leaves the tier. */
+function checkGuide({scenario, design, tier}: Plan): Check[] {
+  if (scenario.basis !== "guide") return [];
+  const nodes = listNodes(design);
+  return [
+    (planned) =>
+      planned.tier.id === tier.id && (planned.constraints.downsizes || isSameData(listNodes(planned.design), nodes))
+  ];
 }

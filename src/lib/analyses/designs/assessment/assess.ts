@@ -48,14 +48,14 @@ import {
 import {type CostParts, splitTco} from "./tco-parts.js";
 import {describeTradeOff, isAutomatic} from "./trade-offs.js";
 
-/** What a scenario costs over its forecast, how resilient it is today, and which requirements it misses. */
+/** What a scenario costs over its forecast, how resilient its BOM is, and which requirements it misses. */
 export interface DesignAssessment {
-  /** The layout and today's count, such as "Regional, 4 management clusters". */
+  /** The layout and the BOM's count, such as "Regional, 4 management clusters". */
   readonly name: string;
   /** What else sets the design apart, such as "Failover reserve, 6 by January 2030". It can be "". */
   readonly details: string;
   readonly layout: ManagementClusterLayoutId;
-  /** The number of management clusters today, including any standby. */
+  /** The number of management clusters in the BOM, including any standby. */
   readonly managementClusters: number;
   /** The number of management clusters at the planning horizon. */
   readonly finalManagementClusters: number;
@@ -68,9 +68,9 @@ export interface DesignAssessment {
 
   /** The upfront payment in USD. */
   readonly upfront: number;
-  /** Today's recurring payment in USD per month. */
+  /** The BOM's recurring payment in USD per month. */
   readonly monthly: number;
-  /** Today's amortized cost in USD per month. */
+  /** The BOM's amortized cost in USD per month. */
   readonly amortizedMonthly: number;
   /** The highest amortized cost of any month, in USD. */
   readonly peakAmortizedMonthly: number;
@@ -80,11 +80,11 @@ export interface DesignAssessment {
   /** The number of months in the TCO. */
   readonly months: number;
 
-  /** The longest time that any running cluster is unmanaged after one failure, for today's fleet. */
+  /** The longest time that any running cluster is unmanaged after one failure. */
   readonly recoveryMinutes: number;
-  /** The largest fraction of today's fleet under one management cluster. */
+  /** The largest fraction of the fleet under one management cluster. */
   readonly blastRadius: number;
-  /** The largest fraction of today's fleet that goes down or becomes unmanaged when one region is lost. */
+  /** The largest fraction of the fleet that goes down or becomes unmanaged when one region is lost. */
   readonly regionBlastRadius: number;
 
   /** Whether the design works and meets every requirement in every month. */
@@ -138,7 +138,7 @@ const getAssessor = memoize((catalog: Catalog) =>
 
 /** Assesses a forecast that the caller already has. */
 export function assessForecast(forecast: GrowthForecast): DesignAssessment {
-  const {current: plan, money, catalog} = forecast;
+  const {plan, money, catalog} = forecast;
   if (!money) throw new Error("designs cannot be compared without a price book");
 
   const months = listPeaks(forecast);

@@ -3,10 +3,10 @@
 import {groups, rollup, rollups, sum} from "d3-array";
 import {type BomTierId, bomTiers, getBomTierContainingRole} from "../../../inputs/tiers/registry.js";
 import {findLineCost} from "../../../model/cost/bom-costs.js";
+import {isMetered} from "../../../model/cost/metered.js";
 import {serverCostCategories} from "../../../model/cost/pricing.js";
-import {getUsageShare} from "../../../model/plan/periods.js";
+import {getUsageShare} from "../../../model/plan/bucket-fill.js";
 import type {GrowthForecast} from "../../growth/forecast.js";
-import {isMetered} from "../../growth/monthly-cost.js";
 
 /** A BOM tier, or "other" for data transfer, licenses and the costs that the user entered. */
 export type CostPartId = BomTierId | "other";

@@ -2,9 +2,10 @@
 
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {type Explanation, evaluateWithExplanations} from "../../../model/base/explanation.js";
-import {buildTraceablePlan, type Plan} from "../../../model/plan/plan.js";
+import {deriveBomPlan, getTodaysPlan, planBom} from "../../../model/plan/bom-plan.js";
+import type {Plan} from "../../../model/plan/plan.js";
 import {explainStorageOrNetworkValue} from "../../bom/explain-io.js";
-import {getPlanValueAtPath, isExplanation} from "../../explain/explain.js";
+import {buildExplainedPlan, getPlanValueAtPath, isExplanation} from "../../explain/explain.js";
 import {explainPlanOrFailureValue} from "../../failure/failure.js";
 import {breakDownCost} from "./describe.js";
 import {
@@ -31,11 +32,12 @@ export function explainPlanValueInAnyLayout(current: Plan, catalog: Catalog, pat
   if (!layout)
     throw new Error(`layouts.${name}: is not a layout; use one of ${comparedManagementLayoutIds.join(", ")}`);
 
-  const option = planWithManagementLayout(layout, current, current.scenario, catalog);
+  const today = getTodaysPlan(current);
+  const option = planWithManagementLayout(layout, today, today.scenario, catalog);
   const rest = keys.join(".");
   if (layoutOnlyFields.has(keys[0] ?? ""))
     return explainLayoutComparisonValue({input: option.plan.scenario}, rest, catalog);
-  return explainPlanOrFailureValue(option.plan, catalog, rest);
+  return explainPlanOrFailureValue(deriveBomPlan(option.plan), catalog, rest);
 }
 
 /**
@@ -49,10 +51,11 @@ export function explainLayoutComparisonValue(
   path: string,
   catalog: Catalog
 ): Explanation {
-  const figures = evaluateWithExplanations(() => {
-    const planned = buildTraceablePlan(option.input, catalog);
-    return {...computeLayoutBlastRadiusAndLatency(planned, catalog), costs: breakDownCost(planned, catalog)};
-  });
+  const planned = buildExplainedPlan(planBom(option.input, catalog), catalog);
+  const figures = evaluateWithExplanations(() => ({
+    ...computeLayoutBlastRadiusAndLatency(planned, catalog),
+    costs: breakDownCost(planned, catalog)
+  }));
   const found = getPlanValueAtPath(figures, path.split("."), path);
   if (isExplanation(found)) return found;
   throw new Error(`${path}: is not a number in the layout comparison; try a path such as rtt.0.ms.likely`);

@@ -10,6 +10,7 @@ import {managementLayoutIds, type ScenarioInput, scenarioFields} from "../../../
 import {formatLimitUsage} from "../../../model/base/limits.js";
 import {isWorkable} from "../../../model/evaluation/violations.js";
 import {isSingleRegionLayout, type ManagementClusterLayoutId} from "../../../model/placement/placement.js";
+import {deriveBomPlan} from "../../../model/plan/bom-plan.js";
 import {getPlanOrigin, type Plan, plan, type TraceablePlan} from "../../../model/plan/plan.js";
 import {listInfeasibilityReasons, listWarnings} from "../../../notices/plan-notices.js";
 import {computeBlastRadiusPerFailureDomain, type TraceableFailureBlastRadius} from "../../failure/losses.js";
@@ -37,8 +38,9 @@ export function planAllLayouts(input: ScenarioInput, catalog: Catalog): Evaluate
   const current = plan(input, catalog);
   return comparedManagementLayoutIds.map((id) => {
     const planned = planWithManagementLayout(id, current, input, catalog);
-    const figures = evaluateAsNumbers(() => computeLayoutBlastRadiusAndLatency(planned.plan, catalog));
-    return {id, isCurrent: planned.plan === current, ...planned, ...figures};
+    const shown = deriveBomPlan(planned.plan);
+    const figures = evaluateAsNumbers(() => computeLayoutBlastRadiusAndLatency(shown, catalog));
+    return {id, isCurrent: planned.plan === current, ...planned, plan: shown, ...figures};
   });
 }
 

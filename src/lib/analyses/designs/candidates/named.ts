@@ -20,7 +20,7 @@ import {
   omitUnchanged
 } from "./settings.js";
 
-/** A row of the layout table, with what today's plan says about it. */
+/** A row of the layout table, with what its BOM says about it. */
 export interface Layout {
   /** A fleet always has "central", "spread" and "failover". In one region, the first two are one management cluster and several. */
   readonly id: string;
@@ -32,7 +32,7 @@ export interface Layout {
   readonly isCurrent: boolean;
   /** The number of management clusters in each region. */
   readonly regions: readonly number[];
-  /** Today's recurring payment in USD per month. */
+  /** The recurring payment in USD per month. */
   readonly monthly: number;
 }
 
@@ -103,8 +103,8 @@ function defineLayouts({scenario, planToday}: Fleet): {main: ChangesById; others
 }
 
 /** Describes any candidate as a row. */
-export function toLayout(id: string, changes: ScenarioInput, {planToday, planPeak, catalog}: Fleet): Layout {
-  const planned = planToday(changes);
+export function toLayout(id: string, changes: ScenarioInput, {planBom, planPeak, catalog}: Fleet): Layout {
+  const planned = planBom(changes);
   const {management, cost} = planned;
   const used = management.regions.filter(({managementClusters}) => managementClusters);
   const isCentral = used.length === 1 && management.layout !== "sharded";

@@ -21,6 +21,7 @@ import {
 } from "../../../model/fleet/projection.js";
 import {type FailoverReserve, resolveFailoverReserve} from "../../../model/placement/failover-policy.js";
 import {includesStandby, listRegionsAcrossEnvironments} from "../../../model/placement/placement.js";
+import {deriveBomPlan, getTodaysPlan} from "../../../model/plan/bom-plan.js";
 import {getPlanOrigin, type Plan, plan} from "../../../model/plan/plan.js";
 
 /** The settings that let Headroom place the fewest management clusters that the fleet needs. */
@@ -73,14 +74,16 @@ export interface Fleet {
   /** The month with the most machines. */
   readonly peak: MonthlyFleetSize;
   readonly planToday: (changes: ScenarioInput) => Plan;
+  /** Returns the plan whose BOM the pages would show for a candidate. */
+  readonly planBom: (changes: ScenarioInput) => Plan;
   /** Designs a candidate from scratch for the largest fleet. */
   readonly planPeak: (changes: ScenarioInput) => Plan;
 }
 
 const MAX_CACHED_PLANS = 12;
 
-/** @param current the scenario's own plan, if the caller already has it */
-export function createFleet(input: ScenarioInput, tables: Catalog, today: string, current?: Plan): Fleet {
+/** @param shown the scenario's own plan, if the caller already has it */
+export function createFleet(input: ScenarioInput, tables: Catalog, today: string, shown?: Plan): Fleet {
   const catalog = withDate(tables, input, today);
   const scenario = completeScenario(input, catalog);
   const growth = resolveForecastInputs(scenario, today);
@@ -91,6 +94,10 @@ export function createFleet(input: ScenarioInput, tables: Catalog, today: string
     return (changes: ScenarioInput) => cached(omitUnchanged(changes, scenario));
   };
 
+  const planToday = cache((changes) =>
+    shown && !Object.keys(changes).length ? getTodaysPlan(shown) : plan(applyChanges(input, changes), catalog)
+  );
+
   return {
     input,
     scenario,
@@ -98,9 +105,8 @@ export function createFleet(input: ScenarioInput, tables: Catalog, today: string
     today,
     months,
     peak,
-    planToday: cache((changes) =>
-      current && !Object.keys(changes).length ? current : plan(applyChanges(input, changes), catalog)
-    ),
+    planToday,
+    planBom: cache((changes) => (shown && !Object.keys(changes).length ? shown : deriveBomPlan(planToday(changes)))),
     planPeak: cache((changes) =>
       plan({...withFleetSize(scenario, peak), ...changes}, catalog, {minCounts: {}, isFinal: true})
     )

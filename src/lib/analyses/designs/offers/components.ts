@@ -4,6 +4,7 @@ import {formatMessage} from "../../../inputs/catalog/messages.js";
 import {priceBookLabels} from "../../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../../inputs/scenario/fields.js";
+import {replan} from "../../../model/plan/bom-plan.js";
 import {plan} from "../../../model/plan/plan.js";
 import {type DisabledOptionalBomTier, describeHardwareChange, diffPlans} from "../../../notices/tiers.js";
 import {buildBom, getBomTierName} from "../../bom/bom.js";
@@ -13,7 +14,7 @@ import {type Offer, priceOffer} from "./offer.js";
 
 /** Offers each BOM tier that is off and can be turned on. An offer has the ID of its tier. */
 export function offerBomTiers(input: ScenarioInput, catalog: Catalog, today: string): Offer[] {
-  const planned = forecastGrowth(input, catalog, today).current;
+  const planned = forecastGrowth(input, catalog, today).plan;
   if (!planned.cost) return [];
   const bom = buildBom(planned);
 
@@ -25,7 +26,7 @@ export function offerBomTiers(input: ScenarioInput, catalog: Catalog, today: str
     if (offer.changesCost) return offer;
 
     // A tier that costs nothing still uses hardware.
-    const added = diffPlans(planned, plan({...input, ...changes}, catalog));
+    const added = diffPlans(planned, replan(planned, changes, catalog));
     const hardware = describeHardwareChange({...added, nodes: 0}, catalog);
     return {...offer, note: formatMessage(catalog, "added-using", {hardware})};
   });

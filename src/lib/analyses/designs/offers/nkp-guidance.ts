@@ -6,7 +6,8 @@ import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {findNkpEditionRow} from "../../../model/base/guide.js";
 import {resolvePlatformId} from "../../../model/demand/platform.js";
 import {splitFleetAmongManagementClusters} from "../../../model/placement/placement.js";
-import {type Plan, plan} from "../../../model/plan/plan.js";
+import {getInputs, replan} from "../../../model/plan/bom-plan.js";
+import type {Plan} from "../../../model/plan/plan.js";
 import {priceOffer} from "./offer.js";
 
 const countPeakClusters = ({management}: Plan): number =>
@@ -29,13 +30,13 @@ export function describeNkpClusterGuidance(planned: Plan, catalog: Catalog, toda
 
   const layout = scenario.layout === "single" || scenario.layout === "sharded" ? "auto" : scenario.layout;
   const changes = {layout, managementClusters: "auto", policyCap} as const;
-  const capped = plan({...scenario, ...changes}, catalog);
+  const capped = replan(planned, changes, catalog);
   if (countPeakClusters(capped) > policyCap) {
     const minimum = formatCount(Math.ceil(scenario.clusters / policyCap), "management clusters");
     return `${guidance} A cap of ${policyCap} requires at least ${minimum}.`;
   }
 
   const count = formatCount(capped.management.clusters, "management clusters");
-  const cost = planned.cost && today ? ` (${priceOffer(scenario, changes, catalog, today).price})` : "";
+  const cost = planned.cost && today ? ` (${priceOffer(getInputs(planned), changes, catalog, today).price})` : "";
   return `${guidance} A cap of ${policyCap} requires ${count}${cost}.`;
 }

@@ -17,8 +17,10 @@ import {getProductKey, type Holding, type OrderItem, type OrderItemKind} from ".
 
 export interface Ledger {
   readonly growth: GrowthForecastInputs;
-  /** The plan for today's fleet, whose BOM is what is required today. */
+  /** The plan for today's fleet, from which the forecast starts. */
   readonly current: Plan;
+  /** The plan whose BOM is shown: the first order or `current`, as `sizedFor` says. */
+  readonly plan: Plan;
   readonly stock: Stock;
   readonly periods: Periods["periods"];
   /** The months from the start up to and including the planning horizon. */
@@ -29,11 +31,10 @@ export interface Ledger {
   readonly orders: readonly OrderItem[];
 }
 
-/** Returns whether the first order has other nodes or more servers than today's fleet requires. */
-export function coversGrowth({current, periods: [{plan}]}: Pick<Ledger, "current" | "periods">): boolean {
+/** Returns whether the first order has other nodes or more servers than the BOM that is shown. */
+export function coversGrowth({plan, periods: [{plan: first}]}: Pick<Ledger, "plan" | "periods">): boolean {
   return (
-    !isSameData(listNodes(plan.design), listNodes(current.design)) ||
-    plan.cost?.upfront.plan !== current.cost?.upfront.plan
+    !isSameData(listNodes(first.design), listNodes(plan.design)) || first.cost?.upfront.plan !== plan.cost?.upfront.plan
   );
 }
 

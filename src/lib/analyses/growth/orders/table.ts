@@ -3,6 +3,7 @@
 import {max, mean, pairs, rollup, sort, sum} from "d3-array";
 import {MONTHS_PER_YEAR} from "../../../common/engine/common-formulas.js";
 import {addMonths, formatShortMonth} from "../../../model/base/forecast-dates.js";
+import {isMetered} from "../../../model/cost/metered.js";
 import type {GrowthForecastInputs} from "../../../model/fleet/projection.js";
 import {planInstalledNodes} from "../../../model/plan/existing-design.js";
 import type {Period} from "../../../model/plan/periods.js";
@@ -10,7 +11,6 @@ import type {Plan} from "../../../model/plan/plan.js";
 import {computeExistingHostDepreciation} from "../depreciation.js";
 import {getFiscalPeriod} from "../fiscal-year.js";
 import type {GrowthForecast} from "../forecast.js";
-import {isMetered} from "../monthly-cost.js";
 import {describePaymentPeriod} from "../payments.js";
 import {listExtraHostsToBuy, listServersAndCloudCommitments, roundToNearestCent} from "../prepayments.js";
 import {

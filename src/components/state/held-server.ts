@@ -1,0 +1,33 @@
+// Keeps the automatic server model while a slider moves. Choosing one means designing every purchase period, which is
+// too slow for each frame.
+
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {planBom} from "../../lib/model/plan/bom-plan.js";
+import {outgrowsServers} from "../../lib/model/plan/periods.js";
+import {getServerModel, type Plan} from "../../lib/model/plan/plan.js";
+import {choosesServers} from "../../lib/notices/server-notices.js";
+
+interface Planned {
+  readonly input: ScenarioInput;
+  readonly plan: Plan;
+}
+
+/**
+ * Plans another fleet size on the server model of the last plan. Returns `undefined` if another setting changed, if that
+ * plan has no automatic server, or if the nodes outgrow it.
+ */
+export function planOnHeldServer(input: ScenarioInput, catalog: Catalog, last: Planned | undefined): Plan | undefined {
+  if (!last || choosesServers(input) || !differsOnlyInSize(input, last.input)) return undefined;
+
+  const serverModel = getServerModel(last.plan);
+  const planned = serverModel === undefined ? undefined : planBom(input, catalog, {serverModel});
+  return planned && !outgrowsServers(planned) ? planned : undefined;
+}
+
+function differsOnlyInSize(a: ScenarioInput, b: ScenarioInput): boolean {
+  const keys = Object.keys({...a, ...b}) as (keyof ScenarioInput)[];
+  return keys.every(
+    (key) => key === "clusters" || key === "machines" || JSON.stringify(a[key]) === JSON.stringify(b[key])
+  );
+}
