@@ -1,13 +1,13 @@
 // Renders the Deploy page's heading and lead paragraph.
 
-import {type PlanRenderContext} from "../state/live-plan.js";
 import {formatCount, formatScaleTierName} from "../../lib/common/text/format.js";
 import {getRowById} from "../../lib/inputs/catalog/lookup.js";
-import type {Catalog, OperationsTables} from "../../lib/inputs/catalog/tables.js";
+import type {OperationsTables} from "../../lib/inputs/catalog/tables.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import {describeInfeasibility} from "../../lib/notices/headline.js";
 import {el} from "../dom.js";
 import {renderSizedFor} from "../sized-for.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 
 /** Formats the Deploy page's heading, such as "Roll out 6 management clusters in 12 weeks". */
 export function formatDeployPageHeading({management, tier}: Plan, {stepLists}: OperationsTables): string {

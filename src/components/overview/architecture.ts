@@ -168,10 +168,11 @@ function renderGlobalTier({global, globalRegion}: ArchitectureDiagram, diagram: 
   if (!global.length) return renderUnusedGlobalTier(diagram);
 
   const {before, live, blastRadius} = diagram;
-  const listTierLines = (tier: BomTierId) => diagram.bom.lines.filter((line) => line.tier === tier);
+  const globalBefore = before.lines.filter(({region}) => region === GLOBAL_REGION);
 
   const card = (tier: BomTierId, contents: (lines: readonly BomLine[]) => ElementChild) => {
-    const lines = listTierLines(tier);
+    // The guide runs some of a tier's services in the regions, whose boxes count them.
+    const lines = global.filter((line) => line.tier === tier);
     const title = el(
       "p",
       "",
@@ -187,13 +188,13 @@ function renderGlobalTier({global, globalRegion}: ArchitectureDiagram, diagram: 
     );
   };
   const vms = (lines: readonly BomLine[]) => {
-    const linesBefore = before.lines.filter(({tier}) => tier === lines[0]?.tier);
+    const linesBefore = globalBefore.filter(({tier}) => tier === lines[0]?.tier);
     const host = lines[0]?.tier === "thanos" && ` · joins ${live.plan.demand.managementClusters[0]?.id}`;
     return [renderVmSquares(lines), el("small", "", renderTotals(lines, linesBefore), host)];
   };
   const storage = (tier: BomTier, lines: readonly BomLine[]) => {
     const {objectTB} = sumBomLines(lines);
-    const tbBefore = sumBomLines(before.lines.filter((line) => line.tier === tier.id)).objectTB;
+    const tbBefore = sumBomLines(globalBefore.filter((line) => line.tier === tier.id)).objectTB;
     const retention = ` · ${formatNumber(live.plan.scenario.objectRetentionDays)}-day retention`;
     const size = [`${formatNumber(objectTB)} TB `, renderDeltaFromBaseline(objectTB, tbBefore), retention];
     return [el("div", `storage tier-${tier.id}`), el("small", "", size)];
@@ -204,7 +205,6 @@ function renderGlobalTier({global, globalRegion}: ArchitectureDiagram, diagram: 
 
   const regionNote = el("small", "", ` in ${globalRegion}`);
   const state = blastRadius?.losesGlobalTier && renderStatusTag("down");
-  const globalBefore = before.lines.filter(({region}) => region === GLOBAL_REGION);
   const totals = el("small", "", renderTotals(global, globalBefore));
   return el(
     "div",

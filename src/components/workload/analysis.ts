@@ -1,6 +1,5 @@
 // Sizes the selected workload cluster, and registers the explanations of its figures.
 
-import {getTodaysPlan} from "../../lib/model/plan/bom-plan.js";
 import type {PartialWorkloadClusterSettings} from "../../lib/analyses/workload/fields.js";
 import type {WorkloadClusterDataTables} from "../../lib/analyses/workload/figures.js";
 import {findProfileOrLargest, withProfileNodeCount} from "../../lib/analyses/workload/profiles.js";
@@ -13,6 +12,7 @@ import {
 } from "../../lib/analyses/workload/workload.js";
 import {splitSentences} from "../../lib/common/text/format.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {getTodaysPlan} from "../../lib/model/plan/bom-plan.js";
 import {registerDisplayedPlan} from "../explain.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import type {WorkloadClusterFormValue} from "./form.js";

@@ -13,6 +13,7 @@ import {getRowById} from "../inputs/catalog/lookup.js";
 import {formatMessage} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {getBomTierContainingRole} from "../inputs/tiers/registry.js";
+import {keepsGuideHardware} from "../model/evaluation/guide-tier.js";
 import type {HostUtilization} from "../model/evaluation/host-usage.js";
 import type {PoolUtilization} from "../model/evaluation/violations.js";
 import type {Capacity, Ceiling} from "../model/plan/capacity.js";
@@ -22,7 +23,7 @@ import {findEtcdQuotaThreshold, SIZE_RESOURCE_ID} from "../model/plan/resource-u
 import type {Plan} from "../model/plan/values.js";
 
 export interface ResourceReading {
-  /** It selects the messages, such as `room/limit`. "apart" is the hosts that anti-affinity requires. */
+  /** It selects the messages, such as `room/limit`. "apart" is anti-affinity, and "tier" is the guide's scale tier. */
   readonly wording:
     | "hosts"
     | "reserved"
@@ -33,7 +34,8 @@ export interface ResourceReading {
     | "limit"
     | "quota"
     | "account"
-    | "size";
+    | "size"
+    | "tier";
   /** The values for the placeholders in those messages. */
   readonly params: MessageParams;
   readonly unit: string;
@@ -53,8 +55,14 @@ const units: Readonly<Record<string, string>> = {
   objectTB: "TB"
 };
 
+/** Returns whether a resource is a pool that the guide's hardware lacks, because only a larger scale tier has it. */
+export const isPoolOfNextTier = ({pool}: ResourceUse, {scenario}: Plan): boolean =>
+  pool?.available === 0 && keepsGuideHardware(scenario);
+
 /** @param plan The plan that `use` was measured in. */
 export function readResource(use: ResourceUse, plan: Plan, catalog: Catalog): ResourceReading {
+  if (isPoolOfNextTier(use, plan))
+    return {wording: "tier", params: {}, unit: "clusters", used: plan.scenario.clusters, capacity: undefined};
   if (use.pool) return readPool(use.pool, plan, catalog);
   if (use.host) return readHosts(use.host, plan, catalog);
   if (use.kind === "account") return readProviderQuota(use, plan);

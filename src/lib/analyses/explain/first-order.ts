@@ -8,7 +8,7 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import {type FieldKey, scenarioFields} from "../../inputs/scenario/fields.js";
 import {monthsPerGrowthPeriod} from "../../inputs/scenario/growth-fields.js";
 import {type Explanation, evaluateWithExplanations, type InputExplainer} from "../../model/base/explanation.js";
-import type {Design, DesignConstraints} from "../../model/design/design.js";
+import type {DesignConstraints} from "../../model/design/design.js";
 import {resolveGrowth} from "../../model/fleet/calendar.js";
 import type {GrowthForecastInputs} from "../../model/fleet/projection.js";
 import type {FirstOrderOrigin} from "../../model/plan/bom-plan.js";
@@ -18,12 +18,12 @@ import {buildTraceablePlan, getPlacement, type Plan, plan, type TraceablePlan} f
 export function traceFirstOrder(planned: Plan, {today, month}: FirstOrderOrigin, catalog: Catalog): TraceablePlan {
   const constraints = {...planned.constraints, ...findCountConstraints(planned, catalog)};
   // What the first order keeps of a new design has the formulas of today's plan.
-  const draft =
-    constraints.isDraft &&
-    evaluateWithExplanations(() => buildTraceablePlan(today.scenario, catalog, today.constraints).design);
+  const tracedDraft = constraints.isDraft
+    ? evaluateWithExplanations(() => buildTraceablePlan(today.scenario, catalog, today.constraints).bill)
+    : undefined;
 
   return evaluateWithExplanations(
-    () => buildTraceablePlan(planned.scenario, catalog, {...constraints, ...(draft && {deployed: draft as Design})}),
+    () => buildTraceablePlan(planned.scenario, catalog, {...constraints, tracedDraft}),
     createInputExplainer(planned, resolveGrowth(today.scenario, catalog), month)
   );
 }

@@ -408,7 +408,8 @@ function quotaTask({date, message}: GrowthForecast["quotaWarnings"][number]): Ta
 /** Returns the task to add the first workers to a small management cluster that began with only control plane nodes. */
 function firstWorkerTasks({months}: GrowthForecast): Task[] {
   const firstMonth = months.find(({period}) => period.plan.bill.some(({role}) => role === "platform"));
-  if (!firstMonth?.fleet.month) return [];
+  // The guide's smaller tiers have workers under other names.
+  if (!firstMonth?.fleet.month || firstMonth.period.plan.scenario.basis === "guide") return [];
   const {month, date} = firstMonth.fleet;
   const {clusters} = firstMonth.period.plan.scenario;
   return [

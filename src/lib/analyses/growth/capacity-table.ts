@@ -23,6 +23,7 @@ import {
 } from "../../model/plan/resource-uses.js";
 import {
   formatUsageOrCapacityNumber,
+  isPoolOfNextTier,
   nameResource,
   type ResourceReading,
   readResource
@@ -174,19 +175,22 @@ function buildRows(
 
 /** For a resource that is measured per region or per pool, the row shows the part that runs out first. */
 function buildRow(
-  {id, kind}: ResourceUse,
+  resource: ResourceUse,
   {clusters: maxClusters, bottleneck}: Ceiling,
   forecast: GrowthForecast,
   {initial, initialIn, listThrough}: Runway,
   usageMonth: number
 ): ResourceHeadroomRow {
+  const {id, kind} = resource;
   const {months, growth, catalog} = forecast;
   const hasForecast = months.length > 1;
   const hasCeiling = maxClusters < MAX_WORKLOAD_CLUSTERS;
 
   const readAt = (clusters: number, hardware = initial) => {
     const plan = hardware.planAt(clusters, kind);
-    const uses = listResourceUses(plan, kind).filter((use) => use.id === id);
+    // Evaluation may list a management cluster's size, or a pool that is missing, only beyond the ceiling.
+    const isSize = id === SIZE_RESOURCE_ID || isPoolOfNextTier(resource, plan);
+    const uses = isSize ? [resource] : listResourceUses(plan, kind).filter((use) => use.id === id);
     const use = uses.find(({scope}) => scope === bottleneck?.scope) ?? greatest(uses, ({utilization}) => utilization);
     return use && readResource(use, plan, catalog);
   };

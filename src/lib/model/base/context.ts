@@ -64,7 +64,6 @@ const fleetSettingKeys = [
   "globalRegion",
   "profileGrowth",
   "growthEvents",
-  "sizedFor",
   "commitment",
   "pools",
   "discountPercent",

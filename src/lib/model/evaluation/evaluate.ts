@@ -54,7 +54,7 @@ export function evaluate(design: TraceableDesign, demand: Demand): TraceableEval
   const usableShares = lazy(() => findPeakUsableShares(clusters()));
   const otherPools = lazy(() => [
     ...measureCanary(design, demand),
-    ...measureGlobalTier(design.globalTier, demand.globalTier())
+    ...measureGlobalTier(design.globalTier, demand.globalTier(), demand.context.scenario)
   ]);
   // Filtering comes first, because most callers want only the overloaded pools of up to hundreds of clusters.
   const listPools = (isListed: (pool: PoolUsage) => boolean): PoolUtilization[] => [

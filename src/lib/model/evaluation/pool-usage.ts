@@ -2,6 +2,7 @@
 
 import {greatest} from "d3-array";
 import {type ModelValue, toLikelyNumber, toNumberFromOneSample} from "../../common/engine/value.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
 import {isQuorumPool} from "../../inputs/scenario/pool-choices.js";
 import type {BomComponentRole} from "../../inputs/tiers/registry.js";
 import {
@@ -20,6 +21,7 @@ import type {PodGroup} from "../nodes/pods.js";
 import {computeSizeForTotalLoad, countNodesForReplicas, type PoolLoad} from "../nodes/pool-load.js";
 import {getWorkerPoolLoad} from "../nodes/pool-pods.js";
 import {computeQuorumNodeSize, computeRequiredDisk} from "../nodes/required-size.js";
+import {isKeptService, keepsGuideHardware} from "./guide-tier.js";
 import type {PoolUtilization} from "./violations.js";
 
 export type PoolUsage = Omit<PoolUtilization, "cluster" | "lineId">;
@@ -41,7 +43,10 @@ export function measurePools(pools: readonly NodePool[], demand: ClusterDemand):
   const usages =
     guidePools?.flatMap((prescribed) => {
       const pool = findPool(prescribed);
-      return pool && prescribed.choice ? compareWithLoad(pool, pools, demand) : compareWithPrescribed(pool, prescribed);
+      if (!pool || !(prescribed.choice || keepsGuideHardware(scenario))) return compareWithPrescribed(pool, prescribed);
+
+      const byLoad = compareWithLoad(pool, pools, demand);
+      return prescribed.choice || !byLoad.some(isPoolOverloaded) ? byLoad : compareWithPrescribed(pool, prescribed);
     }) ?? pools.flatMap((pool) => compareWithLoad(pool, pools, demand));
   return usages
     .filter((usage) => !isManaged || !isReplaceableByManagedControlPlane(usage))
@@ -63,7 +68,8 @@ function isForLargerTier(pools: readonly NodePool[], prescribed: readonly NodePo
 /** Measures the VMs of the global tier. A bucket has no nodes, so it is left out. */
 export function measureGlobalTier(
   lines: TraceableDesign["globalTier"],
-  required: readonly TraceableBomLine[]
+  required: readonly TraceableBomLine[],
+  scenario: Scenario
 ): PoolUtilization[] {
   if (required.some(({basis}) => basis === "guide") && isForLargerTier(lines, required)) return [];
 
@@ -72,6 +78,8 @@ export function measureGlobalTier(
     .filter(({objectTB}) => !objectTB)
     .flatMap((line) => {
       const pool = linesById.get(line.id);
+      if (pool && isKeptService(pool, scenario)) return [];
+
       const usages = pool ? compareWithService(pool, line) : compareWithPrescribed(pool, line);
       return usages.map((usage) => ({...markIfChosen(usage, pool), cluster: null, lineId: line.id}));
     });

@@ -11,6 +11,7 @@ import {
   type ModelValue,
   toNumberFromOneSample
 } from "../../common/engine/value.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
 import {isQuorumPool} from "../../inputs/scenario/pool-choices.js";
 import type {BomComponentRole} from "../../inputs/tiers/registry.js";
 import {
@@ -32,6 +33,7 @@ import {
   matchClusters,
   type NodePool
 } from "../design/design.js";
+import {isKeptService} from "../evaluation/guide-tier.js";
 import {compareWithService, isPoolOverloaded, measurePools, type PoolUsage} from "../evaluation/pool-usage.js";
 import {NO_CHOICES} from "../nodes/cluster-choices.js";
 import {findDedicatedTiers} from "../nodes/dedicated-nodes.js";
@@ -44,7 +46,7 @@ import {enlargeOwnedPools} from "./owned-pools.js";
 
 /** Gives a subfleet's management clusters the node pools of their deployed counterparts, enlarged where necessary. */
 export function carryOverClusters(subfleet: NamedSubfleet, constraints: DesignConstraints): NamedSubfleet {
-  const {deployed, enlargesChosenPools} = constraints;
+  const {deployed, tracedDraft, enlargesChosenPools} = constraints;
   if (!deployed && !enlargesChosenPools) return subfleet;
 
   const counterparts = matchClusters(
@@ -60,9 +62,15 @@ export function carryOverClusters(subfleet: NamedSubfleet, constraints: DesignCo
   const sized = subfleet.sized.map((cluster, index) => {
     const pools = counterparts[index]?.pools;
     const automatic = enlargesChosenPools ? cluster.enlargedRows : cluster.rows;
-    return pools || automatic !== cluster.rows
-      ? {...cluster, rows: carry(pools, cluster.clusterDemand, automatic)}
-      : cluster;
+    if (!pools && automatic === cluster.rows) return cluster;
+
+    const rows = carry(pools, cluster.clusterDemand, automatic);
+    if (!tracedDraft) return {...cluster, rows};
+
+    const draft = tracedDraft.filter(({managementCluster}) => managementCluster === counterparts[index]?.id);
+    const restore = (pool: NodePool) =>
+      restoreFormulas(pool, findPool(automatic(), pool.role), findPool(draft, pool.role));
+    return {...cluster, rows: lazy(() => rows().map(restore))};
   });
   return {...subfleet, sized};
 }
@@ -97,8 +105,6 @@ function carryOverCluster(
     downsizes && isSmaller(automatic, deployed)
       ? automatic.map((pool) => keepDisks(pool, findPool(deployed, pool.role)))
       : carryOverPools(deployed, automatic, demand, isDraft);
-  if (isDraft)
-    return pools.map((pool) => restoreFormulas(pool, findPool(automatic, pool.role), findPool(deployed, pool.role)));
   return keeps ? pools.map((pool) => keepIfEnlarged(pool, findPool(deployed, pool.role))) : pools;
 }
 
@@ -131,7 +137,8 @@ function keepIfEnlarged<Pool extends NodePool>(pool: Pool, deployed: Pool | unde
 export function carryOverGlobalTier(
   sized: readonly TraceableBomLine[],
   required: readonly TraceableBomLine[],
-  {deployed, keeps, downsizes, isDraft}: DesignConstraints
+  {deployed, keeps, downsizes, tracedDraft}: DesignConstraints,
+  scenario: Scenario
 ): readonly TraceableBomLine[] {
   if (!deployed) return sized;
   const pools = sized.flatMap((pool, index): TraceableBomLine | [] => {
@@ -147,7 +154,8 @@ export function carryOverGlobalTier(
       ...(writeMBps !== undefined && {writeMBps}),
       latencyMs
     };
-    if (keeps === "all") return isNumberEvaluatorActive() ? old : citeDeployedPool(old);
+    if (keeps === "all" || (!downsizes && isKeptService(pool, scenario)))
+      return isNumberEvaluatorActive() ? old : citeDeployedPool(old);
 
     if (isNewlyChosen(pool, old)) return pool;
 
@@ -165,8 +173,8 @@ export function carryOverGlobalTier(
 
   const findSame = ({id}: TraceableBomLine, others: readonly TraceableBomLine[]) =>
     others.find((other) => other.id === id);
-  return isDraft
-    ? pools.map((pool) => restoreFormulas(pool, findSame(pool, sized), findSame(pool, deployed.globalTier)))
+  return tracedDraft
+    ? pools.map((pool) => restoreFormulas(pool, findSame(pool, sized), findSame(pool, tracedDraft)))
     : pools;
 }
 

@@ -1,21 +1,20 @@
 // Explains the node pools of a design that is not built yet. Carrying a pool over leaves only numbers, so each size gets
 // back the formula that it came from.
 
-import {figure, isNumberEvaluatorActive, type ModelValue, toNumberFromOneSample} from "../../common/engine/value.js";
+import {figure, type ModelValue, toNumberFromOneSample} from "../../common/engine/value.js";
 import {createBomLineHardware, getNodeOrInstanceCount} from "../base/bill.js";
 import {mapNodeGroupSizeFields, type NodeGroupSizeField, nodeGroupSizeFieldLabels} from "../base/guide.js";
 import type {NodePool} from "../design/design.js";
 
 /**
  * Returns a pool with the same sizes, each with the formula of the automatic pool or of the draft that has that size.
- * It has no effect on plain numbers.
  */
 export function restoreFormulas<Pool extends NodePool>(
   pool: Pool,
   automatic: NodePool | undefined,
   draft: NodePool | undefined
 ): Pool {
-  if (isNumberEvaluatorActive() || pool === automatic) return pool;
+  if (pool === automatic) return pool;
 
   const sources = [automatic, draft].flatMap((source) => source ?? []);
   const restore = (key: NodeGroupSizeField, read: (from: NodePool) => NodePool["nodes"]) => {

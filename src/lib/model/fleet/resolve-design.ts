@@ -282,7 +282,8 @@ function separateDesignFromDemand(
             buildGlobalPool(line, getRegionContext(line.region, context), enlargesChosenPools)
           ),
           globalTier(),
-          constraints
+          constraints,
+          context.scenario
         )
     }
   );

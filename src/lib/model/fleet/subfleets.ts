@@ -24,6 +24,7 @@ import {getSizingMethodImplementation} from "../cluster/basis.js";
 import {type SizedManagementCluster, sizeManagementClusters} from "../cluster/size-cluster.js";
 import {copyDemandToIdenticalCluster} from "../demand/demand.js";
 import {type DesignConstraints, matchClusters, type SubfleetPlacement} from "../design/design.js";
+import {keepsGuideHardware} from "../evaluation/guide-tier.js";
 import {
   includesStandby,
   keepManagementClustersInPlace,
@@ -146,7 +147,8 @@ export function lacksManagementClusters(
 
   // A minimum count applies to the whole fleet, not to each subfleet.
   const alone = name ? withScenarioOverrides(context, {minManagementClusters: "none"}) : context;
-  const {clusters} = placeManagementClusters(alone, getSizingMethodImplementation(alone).advice(alone));
+  const advice = keepsGuideHardware(alone.scenario) ? undefined : getSizingMethodImplementation(alone).advice(alone);
+  const {clusters} = placeManagementClusters(alone, advice);
   return toNumberFromOneSample(clusters) > count;
 }
 

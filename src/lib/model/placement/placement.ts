@@ -189,13 +189,15 @@ export function isSingleRegionLayout(layout: ManagementClusterLayoutId): boolean
 /**
  * Creates a formula that always returns `count`, the fewest management clusters that satisfy the limits. The number
  * comes from a search, so the formula only supplies the text that explains it to the user.
+ *
+ * @param fleet the names of the operands that describe the fleet, which follow the initial count
  */
-export function createManagementClusterCountFormula(count: number): Formula {
+export function createManagementClusterCountFormula(count: number, fleet: readonly string[] = []): Formula {
   return {
     prose: "searched",
-    names: ["initial count"],
-    format: (initialCount) =>
-      `smallest count (at least ${initialCount}) that preserves headroom on every limit that scaling out relieves`,
+    names: ["initial count", ...fleet],
+    format: (initialCount, ...sizes) =>
+      `smallest count (at least ${initialCount})${sizes.length ? ` for ${sizes.join(" and ")}` : ""} that preserves headroom on every limit that scaling out relieves`,
     apply: () => count
   };
 }
@@ -222,8 +224,10 @@ export function placeManagementClusters(
     : figure(
         "Management clusters required to stay within limits",
         "clusters",
-        createManagementClusterCountFormula(solvedCount),
-        initialCount
+        createManagementClusterCountFormula(solvedCount, ["clusters", "machines"]),
+        initialCount,
+        context.input("clusters"),
+        context.input("machines")
       );
 
   return {

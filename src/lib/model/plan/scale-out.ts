@@ -1,10 +1,10 @@
 // Adds management clusters to a design that a fleet outgrows. Workload clusters move only if their region gets its first
 // management cluster, or if they outgrow the one that they are on.
 
-import {sum} from "d3-array";
+import {range, sum} from "d3-array";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
-import {matchClusters, type SubfleetPlacement} from "../design/design.js";
+import {type DesignConstraints, matchClusters, type SubfleetPlacement} from "../design/design.js";
 import {evaluate} from "../evaluation/evaluate.js";
 import type {Violations} from "../evaluation/violations.js";
 import {resolveDesign} from "../fleet/resolve-design.js";
@@ -64,13 +64,26 @@ const getViolationId = (violation: Violations["limits"][number]): string =>
 function solveFromScratch({scenario, management, constraints: {deployed}}: Plan, catalog: Catalog) {
   // Changing the kind of reserve would turn an active management cluster into a standby.
   const failoverReserve = includesStandby(management) ? "standby" : resolveFailoverReserve(scenario);
-  return evaluateAsNumbers(() => {
-    const {managed, design, demand} = resolveDesign({...scenario, failoverReserve}, catalog, {deployed, minCounts: {}});
-    return {
-      required: managed.subfleets.map((subfleet) => toPlacement(subfleet)),
-      unresolved: evaluate(design, demand).violations.limits.map(getViolationId)
-    };
-  });
+  const solve = (minCounts: DesignConstraints["minCounts"]) =>
+    evaluateAsNumbers(() => {
+      const {managed, design, demand} = resolveDesign({...scenario, failoverReserve}, catalog, {deployed, minCounts});
+      return {
+        required: managed.subfleets.map((subfleet) => toPlacement(subfleet)),
+        unresolved: evaluate(design, demand).violations.limits.map(getViolationId)
+      };
+    });
+
+  const fewest = solve({});
+  if (scenario.basis !== "guide" || !fewest.unresolved.length) return fewest;
+
+  // The guide's count ignores regions, so it can leave one of them over a limit.
+  for (const added of range(1, scenario.regions.length + 1)) {
+    const raised = solve(
+      Object.fromEntries(fewest.required.map(({name, clusters}) => [name, clusters.length + added]))
+    );
+    if (raised.unresolved.length < fewest.unresolved.length) return raised;
+  }
+  return fewest;
 }
 
 const findSubfleet = ({design}: Plan, name: string) => design.subfleets.find((subfleet) => subfleet.name === name);

@@ -6,6 +6,7 @@ import {findChosenServerCount} from "../../inputs/scenario/server-spec.js";
 import {getNodeOrInstanceCount} from "../base/bill.js";
 import {type Design, getNodeSize, isOwnedPool, listClusters, type NodePool} from "../design/design.js";
 import {findServerModel, type RegionHosts} from "../design/hosts.js";
+import {keepsGuideHardware} from "../evaluation/guide-tier.js";
 import type {HostUtilization} from "../evaluation/host-usage.js";
 import {hasOwnedPools, listOwnedHosts, planInstalledNodes} from "./existing-design.js";
 import {listShortages, type Stock} from "./periods.js";
@@ -119,7 +120,7 @@ function checkChoices({design, scenario}: Plan): Check[] {
 
 /** The guide's tiers already leave room, so its hardware lasts until the load outgrows it or the fleet leaves the tier. */
 function checkGuide({scenario, design, tier}: Plan): Check[] {
-  if (scenario.basis !== "guide") return [];
+  if (!keepsGuideHardware(scenario)) return [];
   const nodes = listNodes(design);
   return [
     (planned) =>
