@@ -1,3 +1,5 @@
+import {planOnHeldServer} from "../src/components/state/held-server.js";
+import {planBom} from "../src/lib/model/plan/bom-plan.js";
 import {readFileSync} from "node:fs";
 import {expect, test} from "vitest";
 import {listLayouts} from "../src/lib/analyses/designs/candidates/named.js";
@@ -20,6 +22,18 @@ test("the XL forecast resolves at most 10 designs", async () => {
   const count = await countDesigns(() => forecastGrowth(initialExampleScenario, {...onprem}, "2026-12-29").money);
   expect(count).toBeGreaterThan(3);
   expect(count).toBeLessThanOrEqual(10);
+});
+
+test.each([
+  ["existing", 3],
+  ["new", 4]
+] as const)("a slider step on %s hosts resolves at most %d designs", async (hosts, budget) => {
+  const prices = {...onprem};
+  const input = {...initialExampleScenario, hosts};
+  const last = {input, plan: planBom(input, prices)};
+  const moved = {...input, clusters: 1_700, machines: 42_500};
+  const step = () => (planOnHeldServer(moved, prices, last) ?? planBom(moved, prices)).cost;
+  expect(await countDesigns(step)).toBeLessThanOrEqual(budget);
 });
 
 const input = initialExampleScenario;
@@ -60,9 +74,9 @@ async function openPage(page: string): Promise<void> {
 
 // `npm run bench` counts the same pages in a browser.
 test.each([
-  ["src/pages/layouts.md", 400],
+  ["src/pages/layouts.md", 250],
   ["src/index.md", 400],
-  ["src/pages/cost.md", 200]
+  ["src/pages/cost.md", 250]
 ])(
   "XL on %s resolves at most %d designs",
   async (page, budget) => {

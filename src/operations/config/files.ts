@@ -1,5 +1,6 @@
 // Selects and assembles the configuration files for a plan, adds their headers, and compares them with existing files.
 
+import {getInputs} from "../../lib/model/plan/bom-plan.js";
 import {formatCount} from "../../lib/common/text/format.js";
 import {formatAddress} from "../../lib/inputs/scenario/address.js";
 import {appendQueryParameters, formatScenarioQuery} from "../../lib/inputs/scenario/link.js";
@@ -246,7 +247,7 @@ export function addGeneratedFileHeader(
   const {scenario} = plan;
   const fleet = `${formatCount(scenario.clusters, "clusters")} with ${formatCount(scenario.machines, "machines")}`;
   const chosen = formatVersionQueryString(versions, tables, scenario.capiVersion);
-  const link = formatAddress(appendQueryParameters(formatScenarioQuery(scenario, catalog), chosen));
+  const link = formatAddress(appendQueryParameters(formatScenarioQuery(getInputs(plan), catalog), chosen));
   const origin = `${ORIGIN}${fleet}: configuration${link}`;
 
   const header = [...wrapLines(file.about), origin].map((line) => `# ${line}\n`).join("");

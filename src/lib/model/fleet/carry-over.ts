@@ -143,7 +143,8 @@ export function carryOverGlobalTier(
   if (!deployed) return sized;
   const pools = sized.flatMap((pool, index): TraceableBomLine | [] => {
     const current = deployed.globalTier.find(({id}) => id === pool.id);
-    if (pool.objectTB) return pool;
+    const isKept = !downsizes && isKeptService(pool, scenario);
+    if (pool.objectTB) return isKept && current?.objectTB ? keepBucketSize(pool, current.objectTB) : pool;
     if (!current) return keeps === "all" ? [] : pool;
 
     // Disk targets follow the load.
@@ -154,7 +155,7 @@ export function carryOverGlobalTier(
       ...(writeMBps !== undefined && {writeMBps}),
       latencyMs
     };
-    if (keeps === "all" || (!downsizes && isKeptService(pool, scenario)))
+    if (keeps === "all" || isKept)
       return isNumberEvaluatorActive() ? old : citeDeployedPool(old);
 
     if (isNewlyChosen(pool, old)) return pool;
@@ -176,6 +177,12 @@ export function carryOverGlobalTier(
   return tracedDraft
     ? pools.map((pool) => restoreFormulas(pool, findSame(pool, sized), findSame(pool, tracedDraft)))
     : pools;
+}
+
+function keepBucketSize(line: TraceableBomLine, size: LowPlanHigh<ModelValue>): TraceableBomLine {
+  const cite = (tb: ModelValue) =>
+    createValueCitingScenarioField("basis", "Object storage already provisioned", "TB", toNumberFromOneSample(tb));
+  return {...line, objectTB: {low: cite(size.low), plan: cite(size.plan), high: cite(size.high)}};
 }
 
 const planned = (range: LowPlanHigh<ModelValue>): number => toNumberFromOneSample(range.plan);

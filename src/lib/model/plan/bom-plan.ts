@@ -1,11 +1,11 @@
 // Selects the one plan whose BOM every page and file shows, and keeps it apart from the user's input. See "One BOM" in
 // docs/contributing/architecture.md.
 
-import {mean, range} from "d3-array";
+import {mean, range, sum} from "d3-array";
 import {isSameData} from "../../common/engine/memoize-by-value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario, ScenarioInput} from "../../inputs/scenario/fields.js";
-import {isMetered} from "../cost/metered.js";
+import {getMeter, isMetered} from "../cost/metered.js";
 import {type DesignConstraints, listClusters, type MeteredUsage} from "../design/design.js";
 import {resolveGrowth} from "../fleet/calendar.js";
 import {type GrowthForecastInputs, isFleetSmallerOrEqual, projectFleetAtMonth} from "../fleet/projection.js";
@@ -57,8 +57,11 @@ export function selectBomPlan(first: Period, inputs: PeriodInputs): Plan {
   const {current, growth} = inputs;
   if (current.scenario.sizedFor === "today") return current;
 
-  const isGrown = first.plan !== current && !ordersNothingForGrowth(first, inputs);
-  const sized = isGrown ? first.plan : planTodaysLoad(first.plan, inputs);
+  const isToday = first.plan === current || ordersNothingForGrowth(first, inputs);
+  const forToday = isToday ? planTodaysLoad(first.plan, inputs) : undefined;
+  // Hardware that stays as it is can still need more services, such as a load balancer per hosted control plane.
+  const isGrown = !forToday || Math.abs(sumFixedCosts(forToday) - sumFixedCosts(first.plan)) >= 1;
+  const sized = isGrown ? first.plan : forToday;
   const planned = sized.cost?.lines.some(isMetered) ? priceUsage(sized, averageUsage(first, sized, inputs)) : sized;
   if (planned !== current)
     origins.set(planned.evaluation, {today: current, month: isGrown ? findPeakMonth(first, growth) : 0});
@@ -83,14 +86,21 @@ function planTodaysLoad(first: Plan, {current, planFleet}: PeriodInputs): Plan {
   return planFleet(current.scenario, {...current.constraints, bucket: keepBucket(first)});
 }
 
+const sumFixedCosts = ({cost}: Plan): number => sum(cost?.lines ?? [], (line) => (isMetered(line) ? 0 : line.month.plan));
+
+const sumTraffic = ({cost}: Plan): number =>
+  sum(cost?.lines ?? [], (line) => (isMetered(line) && getMeter(line) === "traffic" ? line.month.plan : 0));
+
 /** Returns the period's average usage, as fractions of what a plan prices. */
 function averageUsage(first: Period, planned: Plan, {growth, catalog}: PeriodInputs): MeteredUsage {
   const months = range(Math.max(1, first.end)).map((month) => ({
     fleet: projectFleetAtMonth(month, growth),
     period: first
   }));
+  // The forecast scales the period's plan, and traffic is not quite proportional to the fleet.
+  const ratio = sumTraffic(planned) ? sumTraffic(first.plan) / sumTraffic(planned) : 1;
   return {
-    traffic: mean(months, ({fleet}) => getUsageShare(fleet, planned.scenario)) ?? 1,
+    traffic: ratio * (mean(months, ({fleet}) => getUsageShare(fleet, first.plan.scenario)) ?? 1),
     storage: mean(listStoredShares(months, getBucketFill(growth, catalog))) ?? 1
   };
 }

@@ -1,0 +1,151 @@
+// Checks that every view of a plan has the same hardware: the BOM on screen, its CSV file, the first period on Orders,
+// the request for quote and the generated node pools.
+
+import {type PurchaseOrderRow} from "../../src/lib/outputs/order-row.js";
+import {range, rollup, sum} from "d3-array";
+import {csvParse} from "d3-dsv";
+import fc from "fast-check";
+import {describe, expect, test} from "vitest";
+import {type BomLine, buildBom} from "../../src/lib/analyses/bom/bom.js";
+import {approvePlan} from "../../src/lib/analyses/growth/approve.js";
+import {forecastGrowth, type GrowthForecast} from "../../src/lib/analyses/growth/forecast.js";
+import {buildOrderTable} from "../../src/lib/analyses/growth/orders/table.js";
+import {getBomRunway} from "../../src/lib/analyses/growth/runway.js";
+import {parseAddress} from "../../src/lib/inputs/scenario/address.js";
+import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
+import {parseScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
+import {withFleetSize} from "../../src/lib/model/fleet/projection.js";
+import {evaluateFleet} from "../../src/lib/model/fleet/resolve-design.js";
+import {planBom} from "../../src/lib/model/plan/bom-plan.js";
+import {getPurchasedServerCount, type Plan} from "../../src/lib/model/plan/plan.js";
+import {runsOnKnownHosts} from "../../src/lib/model/plan/stock.js";
+import {buildQuoteRequestRows} from "../../src/lib/outputs/quote-request.js";
+import {commandOutput} from "../support/cli-files.js";
+import {operations} from "../support/library.js";
+import {getCatalog, realisticFleet, toScenario} from "./fleets.js";
+
+/** The date on which the CLI runs in tests. */
+const TODAY = "2026-11-22";
+
+const forecast = (input: ScenarioInput): GrowthForecast => forecastGrowth(input, getCatalog(input), TODAY);
+const approve = (input: ScenarioInput): ScenarioInput => ({...input, ...approvePlan(forecast(input))});
+const grow = (input: ScenarioInput, factor: number): ScenarioInput => ({
+  ...input,
+  clusters: Math.round(factor * (input.clusters ?? 0)),
+  machines: Math.round(factor * (input.machines ?? 0))
+});
+
+const twoRegions = ["dc1", "eu-central-1"].map((name) => ({name, share: 0.5}));
+const ownNodes = {controlPlanes: 3, controlPlaneVcpu: 4, controlPlaneGiB: 16, workers: 4, workerVcpu: 8, workerGiB: 32};
+
+const kinds: Record<string, (input: ScenarioInput) => ScenarioInput> = {
+  new: (input) => input,
+  "new servers": (input) => ({...input, provider: "vsphere", hosts: "new"}),
+  approved: approve,
+  "approved and outgrown": (input) => grow(approve({...input, provider: "vsphere", hosts: "new"}), 1.6),
+  "owned hosts": (input) => ({...input, provider: "nutanix", ownHosts: {hosts: 4, cores: 32, memoryGiB: 256}}),
+  "owned nodes": ({regions: _, environments: __, ...input}) => ({...input, ownNodes}),
+  locked: (input) => ({...approve(input), lockHardware: true}),
+  hybrid: (input) => ({...input, provider: "vsphere", regions: twoRegions, regionProviders: ["eu-central-1:aws"]}),
+  shrinking: (input) => ({...input, growthPercent: -20}),
+  guide: (input) => ({...input, basis: "guide"})
+};
+
+const fleets = fc.sample(
+  realisticFleet.filter(({clusters}) => clusters >= 10 && clusters <= 2_500),
+  {numRuns: 6 * Object.keys(kinds).length, seed: 110}
+);
+const cases = fleets.map((fleet, index) => {
+  const [kind, apply] = Object.entries(kinds)[index % Object.keys(kinds).length] ?? [];
+  const input: ScenarioInput = {...toScenario(fleet), start: "2026-12-01", sizedFor: "first-order"};
+  return [kind, input, () => apply?.(input) ?? input] as const;
+});
+
+const run = (line: string, input: ScenarioInput): Promise<string> =>
+  commandOutput(`${line} --scenario fleet.json`, {"fleet.json": JSON.stringify(input)});
+
+const describeNodes = ({quantity, vcpu, memoryGiB}: Pick<BomLine, "quantity" | "vcpu" | "memoryGiB">): string =>
+  `${quantity} × ${vcpu} vCPU, ${memoryGiB} GiB`;
+
+/** Returns the codes of a design's violations under a month's fleet. */
+function listViolations({design, scenario}: Plan, month: number, {months, catalog}: GrowthForecast): string[] {
+  const fleet = withFleetSize(scenario, months[month]?.fleet ?? scenario);
+  const {limits, pools} = evaluateFleet(design, fleet, catalog).violations;
+  return [
+    ...limits.map((violation) => ("limit" in violation ? violation.limit : violation.code)),
+    // An automatic disk is enlarged in place.
+    ...pools.flatMap(({lineId, resource}) => (resource === "storageGB" ? [] : `${lineId} ${resource}`))
+  ];
+}
+
+describe.each(cases)("%s: %j", (_kind, _fleet, getInput) => {
+  const input = getInput();
+  const catalog = getCatalog(input);
+  const shown = planBom(input, catalog);
+  const {lines} = buildBom(shown);
+  const nodes = lines.filter(({quantity}) => quantity > 0);
+  const ahead = forecast(input);
+
+  test("the CSV file has the nodes on screen", async () => {
+    const rows = csvParse((await run("plan --format bom", input)).slice(1)).filter((row) => Number(row.Quantity) > 0);
+    const inFile = rows.map((row) =>
+      describeNodes({quantity: Number(row.Quantity), vcpu: Number(row["vCPU each"]), memoryGiB: Number(row["RAM each (GiB)"])})
+    );
+    expect(inFile.sort()).toEqual(nodes.map(describeNodes).sort());
+  });
+
+  test("the first period on Orders has the same nodes, servers and monthly cost", () => {
+    const {rows, periods} = buildOrderTable(ahead);
+    const held = rows.flatMap(({product: {role, size, kind}, held: [quantity = 0]}) =>
+      role && size && quantity ? {role, quantity, vcpu: size.vcpu, isOwned: kind === "node"} : []
+    );
+    // A running node is priced as the cheapest instance that holds it, which can be larger.
+    const owned = held.flatMap(({role, isOwned}) => (isOwned ? role : []));
+    const tally = (items: readonly Pick<BomLine, "role" | "quantity" | "vcpu">[]) =>
+      rollup(
+        items.filter(({vcpu}) => vcpu > 0),
+        (same) => sum(same, ({role, quantity, vcpu}) => quantity * (role && owned.includes(role) ? 1 : vcpu)),
+        ({role}) => role
+      );
+    expect(tally(held)).toEqual(tally(nodes));
+
+    const servers = sum(rows, ({product, held}) => (product.name === "Server" ? held[0] : 0));
+    expect(servers).toBe(getPurchasedServerCount(shown.provisioned)?.plan ?? 0);
+    expect(periods[0]?.monthly).toBeCloseTo(sum(lines, ({monthly}) => monthly), 0);
+  });
+
+  test("the quote asks for what Orders buys now", () => {
+    const quoted = buildQuoteRequestRows(shown, catalog, operations.orders, ahead).filter(({list}) => list === "order");
+    const due = ahead.orders.filter(({month, quantity}) => month === 0 && quantity > 0);
+    const countQuoted = (isItem: (row: PurchaseOrderRow) => boolean) => sum(quoted.filter(isItem), (row) => row.quantity);
+    const countDue = (...kinds: string[]) => sum(due, ({kind, quantity}) => (kinds.includes(kind) ? quantity : 0));
+
+    expect(countQuoted(({item}) => item === "Server" || item === "Host")).toBe(countDue("server"));
+    // VMs on new servers are not bought.
+    const machines = countDue("instance", "node") + (shown.scenario.hosts === "new" ? 0 : countDue("vm"));
+    expect(countQuoted(({unit}) => unit === "machines")).toBe(machines);
+  });
+
+  test("the generated node pools are BOM lines, and their link opens the user's fleet", async () => {
+    const {files, managementCluster} = JSON.parse(await run("config --only sizing --format json", input));
+    const texts: string = files.map(({text}: {text: string}) => text).join("\n");
+    const pools = [...texts.matchAll(/^\| ([\w-]+) \| (\d+) nodes? \(([\d.]+) vCPU and ([\d.]+) GiB/gm)];
+    expect(pools.length).toBeGreaterThan(0);
+    for (const [, role, quantity, vcpu, memoryGiB] of pools) {
+      const inBom = nodes.filter((line) => line.role === role && [managementCluster, ""].includes(line.managementCluster));
+      expect(inBom.map(describeNodes)).toContain(`${quantity} × ${vcpu} vCPU, ${memoryGiB} GiB`);
+    }
+
+    const [, link = ""] = /machines?: configuration(\S+)/.exec(texts) ?? [];
+    const {input: linked} = parseScenarioQuery(parseAddress(new URL(link, "http://localhost")).query, catalog);
+    expect(linked.clusters).toBe(input.clusters);
+  });
+
+  test("the hardware passes evaluation until its runway ends", () => {
+    const runway = getBomRunway(ahead).shortages[0]?.month ?? ahead.months.length;
+    // On servers and listed hosts, the runway is that of the hosts, and each period resizes its VMs without an order.
+    const end = runsOnKnownHosts(ahead.current) ? Math.min(runway, ahead.periods[0].end) : runway;
+    const unavoidable = listViolations(ahead.current, 0, ahead);
+    for (const month of range(end)) expect(unavoidable).toEqual(expect.arrayContaining(listViolations(shown, month, ahead)));
+  });
+});
