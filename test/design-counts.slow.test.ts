@@ -1,7 +1,6 @@
-import {planOnHeldServer} from "../src/components/state/held-server.js";
-import {planBom} from "../src/lib/model/plan/bom-plan.js";
 import {readFileSync} from "node:fs";
 import {expect, test} from "vitest";
+import {planOnHeldServer} from "../src/components/state/held-server.js";
 import {listLayouts} from "../src/lib/analyses/designs/candidates/named.js";
 import {listHostingChoices} from "../src/lib/analyses/designs/candidates/providers.js";
 import {createFleet} from "../src/lib/analyses/designs/candidates/settings.js";
@@ -13,6 +12,7 @@ import {priceBookIds} from "../src/lib/inputs/catalog/price-books.js";
 import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
 import {initialExampleScenario} from "../src/lib/inputs/scenario/scale-tiers.js";
 import {resolvePriceBookId} from "../src/lib/inputs/scenario/scenario.js";
+import {planBom} from "../src/lib/model/plan/bom-plan.js";
 import {countDesigns} from "./support/count-designs.js";
 import {catalog, priceBook} from "./support/library.js";
 import {onprem} from "./support/priced.js";

@@ -1,7 +1,6 @@
 // Checks that every view of a plan has the same hardware: the BOM on screen, its CSV file, the first period on Orders,
 // the request for quote and the generated node pools.
 
-import {type PurchaseOrderRow} from "../../src/lib/outputs/order-row.js";
 import {range, rollup, sum} from "d3-array";
 import {csvParse} from "d3-dsv";
 import fc from "fast-check";
@@ -19,6 +18,7 @@ import {evaluateFleet} from "../../src/lib/model/fleet/resolve-design.js";
 import {planBom} from "../../src/lib/model/plan/bom-plan.js";
 import {getPurchasedServerCount, type Plan} from "../../src/lib/model/plan/plan.js";
 import {runsOnKnownHosts} from "../../src/lib/model/plan/stock.js";
+import type {PurchaseOrderRow} from "../../src/lib/outputs/order-row.js";
 import {buildQuoteRequestRows} from "../../src/lib/outputs/quote-request.js";
 import {commandOutput} from "../support/cli-files.js";
 import {operations} from "../support/library.js";
@@ -89,7 +89,11 @@ describe.each(cases)("%s: %j", (_kind, _fleet, getInput) => {
   test("the CSV file has the nodes on screen", async () => {
     const rows = csvParse((await run("plan --format bom", input)).slice(1)).filter((row) => Number(row.Quantity) > 0);
     const inFile = rows.map((row) =>
-      describeNodes({quantity: Number(row.Quantity), vcpu: Number(row["vCPU each"]), memoryGiB: Number(row["RAM each (GiB)"])})
+      describeNodes({
+        quantity: Number(row.Quantity),
+        vcpu: Number(row["vCPU each"]),
+        memoryGiB: Number(row["RAM each (GiB)"])
+      })
     );
     expect(inFile.sort()).toEqual(nodes.map(describeNodes).sort());
   });
@@ -111,13 +115,17 @@ describe.each(cases)("%s: %j", (_kind, _fleet, getInput) => {
 
     const servers = sum(rows, ({product, held}) => (product.name === "Server" ? held[0] : 0));
     expect(servers).toBe(getPurchasedServerCount(shown.provisioned)?.plan ?? 0);
-    expect(periods[0]?.monthly).toBeCloseTo(sum(lines, ({monthly}) => monthly), 0);
+    expect(periods[0]?.monthly).toBeCloseTo(
+      sum(lines, ({monthly}) => monthly),
+      0
+    );
   });
 
   test("the quote asks for what Orders buys now", () => {
     const quoted = buildQuoteRequestRows(shown, catalog, operations.orders, ahead).filter(({list}) => list === "order");
     const due = ahead.orders.filter(({month, quantity}) => month === 0 && quantity > 0);
-    const countQuoted = (isItem: (row: PurchaseOrderRow) => boolean) => sum(quoted.filter(isItem), (row) => row.quantity);
+    const countQuoted = (isItem: (row: PurchaseOrderRow) => boolean) =>
+      sum(quoted.filter(isItem), (row) => row.quantity);
     const countDue = (...kinds: string[]) => sum(due, ({kind, quantity}) => (kinds.includes(kind) ? quantity : 0));
 
     expect(countQuoted(({item}) => item === "Server" || item === "Host")).toBe(countDue("server"));
@@ -132,7 +140,9 @@ describe.each(cases)("%s: %j", (_kind, _fleet, getInput) => {
     const pools = [...texts.matchAll(/^\| ([\w-]+) \| (\d+) nodes? \(([\d.]+) vCPU and ([\d.]+) GiB/gm)];
     expect(pools.length).toBeGreaterThan(0);
     for (const [, role, quantity, vcpu, memoryGiB] of pools) {
-      const inBom = nodes.filter((line) => line.role === role && [managementCluster, ""].includes(line.managementCluster));
+      const inBom = nodes.filter(
+        (line) => line.role === role && [managementCluster, ""].includes(line.managementCluster)
+      );
       expect(inBom.map(describeNodes)).toContain(`${quantity} × ${vcpu} vCPU, ${memoryGiB} GiB`);
     }
 
@@ -146,6 +156,7 @@ describe.each(cases)("%s: %j", (_kind, _fleet, getInput) => {
     // On servers and listed hosts, the runway is that of the hosts, and each period resizes its VMs without an order.
     const end = runsOnKnownHosts(ahead.current) ? Math.min(runway, ahead.periods[0].end) : runway;
     const unavoidable = listViolations(ahead.current, 0, ahead);
-    for (const month of range(end)) expect(unavoidable).toEqual(expect.arrayContaining(listViolations(shown, month, ahead)));
+    for (const month of range(end))
+      expect(unavoidable).toEqual(expect.arrayContaining(listViolations(shown, month, ahead)));
   });
 });

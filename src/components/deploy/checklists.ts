@@ -1,6 +1,7 @@
 // Renders the rollout plan and the checklists. The browser stores the completed steps under each scenario's name.
 
 import {upperFirst} from "../../lib/common/text/format.js";
+import {getTodaysPlan} from "../../lib/model/plan/bom-plan.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import {
   type ChecklistPhase,
@@ -47,7 +48,7 @@ export function renderCollapsibleChecklist(groups: readonly ChecklistPhase[], pl
 }
 
 function stepList({steps}: ChecklistPhase, plan: Plan): {list: HTMLElement; progress: HTMLElement} {
-  const key = getChecklistStorageKey(plan);
+  const key = getChecklistStorageKey(getTodaysPlan(plan));
   const readCompleted = () => new Set(parseCompletedStepIds(readBrowserStorage(key)));
   const items = steps.map((step) => stepItem(step, readCompleted().has(step.id)));
   const list = el("ul", "step-list", items);

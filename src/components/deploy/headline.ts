@@ -3,6 +3,7 @@
 import {formatCount, formatScaleTierName} from "../../lib/common/text/format.js";
 import {getRowById} from "../../lib/inputs/catalog/lookup.js";
 import type {OperationsTables} from "../../lib/inputs/catalog/tables.js";
+import {getTodaysTier} from "../../lib/model/plan/bom-plan.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import {describeInfeasibility} from "../../lib/notices/headline.js";
 import {el} from "../dom.js";
@@ -10,15 +11,15 @@ import {renderSizedFor} from "../sized-for.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 
 /** Formats the Deploy page's heading, such as "Roll out 6 management clusters in 12 weeks". */
-export function formatDeployPageHeading({management, tier}: Plan, {stepLists}: OperationsTables): string {
-  const {title} = getRowById(stepLists, tier.id, "operations/lists.csv");
+export function formatDeployPageHeading(plan: Plan, {stepLists}: OperationsTables): string {
+  const {title} = getRowById(stepLists, getTodaysTier(plan), "operations/lists.csv");
   const [, duration] = /\((.+)\)$/.exec(title) ?? [];
-  return `Roll out ${formatCount(management.clusters, "management clusters")}${duration ? ` in ${duration}` : ""}`;
+  return `Roll out ${formatCount(plan.management.clusters, "management clusters")}${duration ? ` in ${duration}` : ""}`;
 }
 
 export function renderDeployLeadParagraph(live: PlanRenderContext): HTMLElement {
   const {plan, catalog} = live;
   const problem = describeInfeasibility(plan, catalog);
-  const source = `The schedule follows the NKP scaling guide's recommendations for the ${formatScaleTierName(plan.tier.id)} scale tier, using this plan's numbers.`;
+  const source = `The schedule follows the NKP scaling guide's recommendations for the ${formatScaleTierName(getTodaysTier(plan))} scale tier, using this plan's numbers.`;
   return el("span", "", problem && el("b", "", `${problem} `), renderSizedFor(live), source);
 }

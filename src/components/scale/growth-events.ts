@@ -9,6 +9,7 @@ import {
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {formatCount, formatScaleTierName} from "../../lib/common/text/format.js";
 import {formatShortMonth} from "../../lib/model/base/forecast-dates.js";
+import {getTodaysTier} from "../../lib/model/plan/bom-plan.js";
 import {
   describeClusterCountReason,
   describeInfeasibilityOrExceededLimit,
@@ -47,7 +48,7 @@ export function renderScalePageHeading(
   return el(
     "span",
     "",
-    `Your fleet is in the ${formatScaleTierName(plan.tier.id)} tier`,
+    `Your fleet is in the ${formatScaleTierName(getTodaysTier(plan))} tier`,
     dimElementWhenStale(next, path?.input === input)
   );
 }

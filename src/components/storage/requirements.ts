@@ -19,6 +19,7 @@ import {formatNumber} from "../../lib/common/text/format.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScalingGuideTierId} from "../../lib/inputs/catalog/vocabulary.js";
 import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
+import {getTodaysTier} from "../../lib/model/plan/bom-plan.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
@@ -35,8 +36,8 @@ export function renderDiskRequirementsTable(
   {plan, catalog, input}: PlanRenderContext,
   final: BackgroundCalculationResult<FinalDiskTargets> | undefined
 ): HTMLElement {
-  const guide = findScalingGuideDiskTargets(plan.tier.id, catalog);
-  const scaleTier = getScaleTierLabel(plan.tier.id, catalog);
+  const guide = findScalingGuideDiskTargets(getTodaysTier(plan), catalog);
+  const scaleTier = getScaleTierLabel(getTodaysTier(plan), catalog);
   const guideTier = getScaleTierLabel(guide.scaleTier, catalog);
   const disks = mergeRegions(listDiskRequirements(plan), plan, catalog);
   const showsGuide = isComparedWithScalingGuide(plan);
@@ -63,7 +64,7 @@ export function renderDiskRequirementsTable(
   });
 
   const fallback =
-    guide.scaleTier !== plan.tier.id &&
+    guide.scaleTier !== getTodaysTier(plan) &&
     `The guide has no targets for your fleet's tier (${scaleTier}), so the table shows the ${guideTier} targets.`;
   const hasEtcd = disks.some(({line}) => line.hostsEtcd);
   return el(

@@ -16,6 +16,7 @@ import {listVolumeRows, storageClassNames, type VolumeRow} from "../analyses/bom
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {type Currency, getDisplayCurrency} from "../common/text/currency.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
+import {getTodaysTier} from "../model/plan/bom-plan.js";
 import type {Plan} from "../model/plan/plan.js";
 import {findSizedDate} from "../notices/summary.js";
 import {formatSheetCsv, type SpreadsheetTableDefinition} from "./sheet.js";
@@ -65,7 +66,7 @@ export function listDatedStorageRows(
 ): StorageSheetRow[] {
   return plans.flatMap(({plan, ...date}) => {
     const etcd = {
-      guide: isComparedWithScalingGuide(plan) ? findScalingGuideDiskTargets(plan.tier.id, catalog) : undefined,
+      guide: isComparedWithScalingGuide(plan) ? findScalingGuideDiskTargets(getTodaysTier(plan), catalog) : undefined,
       governingTarget: describeGoverningEtcdTarget(plan),
       verdicts: check?.userDisk && judgeUserDisk(check.userDisk, plan, catalog),
       test: check?.describeTest(plan)

@@ -7,6 +7,7 @@ import {getRowById} from "../../lib/inputs/catalog/lookup.js";
 import type {ChecklistStepRow, checklistStepConditionIds} from "../../lib/inputs/catalog/operations-schemas.js";
 import type {Catalog, OperationsTables} from "../../lib/inputs/catalog/tables.js";
 import {usesThanos} from "../../lib/model/fleet/size-fleet.js";
+import {getTodaysTier} from "../../lib/model/plan/bom-plan.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import {createChecklistPlaceholderResolver} from "./values.js";
 
@@ -59,7 +60,7 @@ export function buildScalingChecklists(plan: Plan, tables: OperationsTables, cat
         }))
       }));
 
-  return [plan.tier.id, "test", "scale"].map((id) => ({
+  return [getTodaysTier(plan), "test", "scale"].map((id) => ({
     title: getRowById(tables.stepLists, id, "operations/lists.csv").title,
     groups: tables.phases
       .filter(({list}) => list === id)

@@ -1,10 +1,10 @@
 // Selects and assembles the configuration files for a plan, adds their headers, and compares them with existing files.
 
-import {getInputs} from "../../lib/model/plan/bom-plan.js";
 import {formatCount} from "../../lib/common/text/format.js";
 import {formatAddress} from "../../lib/inputs/scenario/address.js";
 import {appendQueryParameters, formatScenarioQuery} from "../../lib/inputs/scenario/link.js";
 import {usesThanos} from "../../lib/model/fleet/size-fleet.js";
+import {getInputs} from "../../lib/model/plan/bom-plan.js";
 import {generateBackupFiles} from "./backup.js";
 import {generateBootstrapFiles} from "./bootstrap.js";
 import {generateAddonFiles} from "./clusters/addons.js";

@@ -8,6 +8,7 @@ import {filterBomLinesByQuery} from "../../model/base/bill.js";
 import type {Explanation} from "../../model/base/explanation.js";
 import {DISK_SIZE_INCREMENT_GIB, roundUpToOrderableDiskGiB} from "../../model/cost/disk-size.js";
 import {getRegionCatalog} from "../../model/cost/pricing.js";
+import {getTodaysTier} from "../../model/plan/bom-plan.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {explain} from "../explain/explain.js";
 import {buildBom} from "./bom.js";
@@ -111,7 +112,7 @@ function explainCloudDiskLimit(
 }
 
 function explainGuideTarget(plan: Plan, catalog: Catalog, metric: string): Explanation {
-  const targets = findScalingGuideDiskTargets(plan.tier.id, catalog);
+  const targets = findScalingGuideDiskTargets(getTodaysTier(plan), catalog);
   const row = metric === "iops" ? targets.iops : targets.latency;
   if (!row) throw new Error(`the guide has no ${metric} target for this scale tier`);
 

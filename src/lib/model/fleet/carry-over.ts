@@ -155,8 +155,7 @@ export function carryOverGlobalTier(
       ...(writeMBps !== undefined && {writeMBps}),
       latencyMs
     };
-    if (keeps === "all" || isKept)
-      return isNumberEvaluatorActive() ? old : citeDeployedPool(old);
+    if (keeps === "all" || isKept) return isNumberEvaluatorActive() ? old : citeDeployedPool(old);
 
     if (isNewlyChosen(pool, old)) return pool;
 

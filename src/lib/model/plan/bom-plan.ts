@@ -86,7 +86,8 @@ function planTodaysLoad(first: Plan, {current, planFleet}: PeriodInputs): Plan {
   return planFleet(current.scenario, {...current.constraints, bucket: keepBucket(first)});
 }
 
-const sumFixedCosts = ({cost}: Plan): number => sum(cost?.lines ?? [], (line) => (isMetered(line) ? 0 : line.month.plan));
+const sumFixedCosts = ({cost}: Plan): number =>
+  sum(cost?.lines ?? [], (line) => (isMetered(line) ? 0 : line.month.plan));
 
 const sumTraffic = ({cost}: Plan): number =>
   sum(cost?.lines ?? [], (line) => (isMetered(line) && getMeter(line) === "traffic" ? line.month.plan : 0));
@@ -115,6 +116,9 @@ export const findFirstOrderOrigin = ({evaluation}: AnyPlan): FirstOrderOrigin | 
 
 /** Returns the plan for today's fleet that a first order was derived from. Any other plan is returned as it is. */
 export const getTodaysPlan = (planned: Plan): Plan => findFirstOrderOrigin(planned)?.today ?? planned;
+
+/** Returns the scale tier of today's fleet, which is the one that comparisons with the guide use. */
+export const getTodaysTier = (planned: Plan): Plan["tier"]["id"] => getTodaysPlan(planned).tier.id;
 
 /** Returns the user's settings, which have today's fleet even if the plan is sized for growth. */
 export const getInputs = (planned: AnyPlan): Scenario =>
