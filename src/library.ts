@@ -17,19 +17,20 @@ import {type PriceBookId, priceBookIds} from "./lib/inputs/catalog/price-books.j
 import type {Catalog} from "./lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "./lib/inputs/scenario/fields.js";
 import {validateScenario} from "./lib/inputs/scenario/file.js";
-import {applyOverrides} from "./lib/inputs/scenario/overrides/apply.js";
+import {mergeSettings} from "./lib/inputs/scenario/machine-ratio.js";
 import {
   completeScenario,
   type FieldValidationError,
   formatFieldValidationError,
   resolvePriceBookIds
 } from "./lib/inputs/scenario/scenario.js";
+import {expandShortForms, implyGrowthMode} from "./lib/inputs/scenario/short-forms.js";
 import type {Explanation} from "./lib/model/base/explanation.js";
 import {getOverridablePriceIds} from "./lib/model/cost/pricing.js";
-import {withDate} from "./lib/model/fleet/calendar.js";
 import {findFieldThatSpecifiesGrowth} from "./lib/model/fleet/projection.js";
 import {planBom} from "./lib/model/plan/bom-plan.js";
 import {plan as planFleet} from "./lib/model/plan/plan.js";
+import {type PreparedScenario, prepareScenario} from "./lib/model/plan/prepare.js";
 import {findUnusableHardwareChoice} from "./lib/model/plan/unusable-hardware.js";
 import {findUnknownQuotaName} from "./lib/notices/open-quotas.js";
 import {
@@ -44,7 +45,7 @@ import {
 } from "./lib/outputs/notebook-rows.js";
 import {buildPlanFile, formatPlanJson, type PlanFile} from "./lib/outputs/plan.js";
 
-/** Options for the functions that forecast. */
+/** Options for the functions that plan. */
 export interface PlanOptions {
   /**
    * The date to forecast from, in ISO format, such as 2027-01-31. `plan` and `planJson` require it if the scenario sets
@@ -54,7 +55,7 @@ export interface PlanOptions {
 }
 
 /** Options for the Monte Carlo simulation. */
-export interface RiskOptions {
+export interface RiskOptions extends PlanOptions {
   /** The number of simulations. Defaults to 500. */
   readonly draws?: number;
   /** The random seed. The same seed gives the same results. Defaults to 1. */
@@ -94,9 +95,8 @@ export interface PlanRisk {
  * cost.month.plan; // The amortized monthly cost in USD.
  */
 export function plan(scenario: ScenarioInput = {}, options: PlanOptions = {}): PlanFile {
-  const {input, priced: undated} = prepareScenario(scenario);
-  validateToday(input, options.today);
-  const priced = withDate(undated, input, options.today);
+  const {input, catalog: priced} = readScenario(scenario, options);
+  requireToday(input, options);
   const file = buildPlanFile(planFleet(input, priced), priced, undefined, options.today);
   // Price the plan now, so that an error comes from this call and not from a later read.
   void file.cost;
@@ -115,9 +115,8 @@ export function plan(scenario: ScenarioInput = {}, options: PlanOptions = {}): P
  * planJson({clusters: 300, to: 500, by: "2028-12-01"}, {today: "2027-01-15"});
  */
 export function planJson(scenario: ScenarioInput = {}, options: PlanOptions = {}): string {
-  const {input, priced: undated} = prepareScenario(scenario);
-  validateToday(input, options.today);
-  const priced = withDate(undated, input, options.today);
+  const {input, catalog: priced} = readScenario(scenario, options);
+  requireToday(input, options);
   const planned = planFleet(input, priced);
   return formatPlanJson(planned, priced, simulateCostPercentiles(planned, priced), options.today);
 }
@@ -128,12 +127,13 @@ export function planJson(scenario: ScenarioInput = {}, options: PlanOptions = {}
  *
  * @param scenario The inputs that differ from the defaults.
  * @param path The location of the number in the plan. Use IDs for list items.
+ * @param options The date from which growth counts. It defaults to the current date.
  * @throws Error if the path does not exist. The message names the invalid segment.
  * @example
  * const {value, formula, terms} = explain({clusters: 300}, "bill.mc1-control-plane.vcpu.plan");
  */
-export function explain(scenario: ScenarioInput, path: string): Explanation {
-  const {input, priced} = prepareScenario(scenario);
+export function explain(scenario: ScenarioInput, path: string, options: PlanOptions = {}): Explanation {
+  const {input, catalog: priced} = readScenario(scenario, options);
   return explainPlanOrFailureValue(planBom(input, priced), priced, path);
 }
 
@@ -149,11 +149,12 @@ export function explain(scenario: ScenarioInput, path: string): Explanation {
  * limits[0].over; // The probability that the closest limit is exceeded.
  */
 export function risk(scenario: ScenarioInput, options: RiskOptions = {}): PlanRisk {
-  const {input, priced} = prepareScenario(scenario);
+  const {input, catalog: priced} = readScenario(scenario, options);
   validateRiskOptions(options);
+  const {today: _, ...settings} = options;
   const {draws, seed, results, limits, managementClusters} = simulatePlanRisk(input, priced, {
     ...defaultSimulationSettings,
-    ...options
+    ...settings
   }).risk;
   return {draws, seed, results, limits, managementClusters};
 }
@@ -163,12 +164,13 @@ export function risk(scenario: ScenarioInput, options: RiskOptions = {}): PlanRi
  * with `sizedFor: "first-order"` for growth through the first purchase period, as on the site.
  *
  * @param scenario The inputs that differ from the defaults.
+ * @param options The date from which growth counts. It defaults to the current date.
  * @throws Error if an input is invalid. The message names the field and the values it accepts.
  * @example
  * aq.from(bom({clusters: 300})).groupby("tier").rollup({vcpu: aq.op.sum("vcpu")});
  */
-export function bom(scenario: ScenarioInput = {}): BomRow[] {
-  const {input, priced} = prepareScenario(scenario);
+export function bom(scenario: ScenarioInput = {}, options: PlanOptions = {}): BomRow[] {
+  const {input, catalog: priced} = readScenario(scenario, options);
   return toBomRows(planBom(input, priced));
 }
 
@@ -182,10 +184,10 @@ export function bom(scenario: ScenarioInput = {}): BomRow[] {
  * Plot.lineY(forecast({clusters: 300, clustersPercent: 40}), {x: "month", y: "amortizedMonthlyUsd"});
  */
 export function forecast(scenario: ScenarioInput = {}, options: PlanOptions = {}): ForecastRow[] {
-  const {input, priced} = prepareScenario(scenario);
+  const {input, catalog: priced} = readScenario(scenario, options);
   if (input.mode === "milestones" && !input.milestones?.length)
     throw new Error('milestones must have at least one entry if mode is "milestones"');
-  return toForecastRows(forecastGrowth(input, priced, resolveToday(input, options)));
+  return toForecastRows(forecastGrowth(input, priced, resolveToday(options)));
 }
 
 /**
@@ -199,22 +201,24 @@ export function forecast(scenario: ScenarioInput = {}, options: PlanOptions = {}
  * bom(best.scenario);
  */
 export function designs(scenario: ScenarioInput = {}, options: PlanOptions = {}): DesignRow[] {
-  const {input, priced} = prepareScenario(scenario);
-  return toDesignRows(buildDesignReport(input, priced, resolveToday(input, options)).designs);
+  const {input, catalog: priced} = readScenario(scenario, options);
+  return toDesignRows(buildDesignReport(input, priced, resolveToday(options)).designs);
 }
 
 /**
  * Plans every combination of some inputs, with one row per combination. Each row also has the values that were varied.
  *
  * @param axes The values of each input to vary. The last input varies fastest.
- * @param scenario The inputs that stay the same.
+ * @param scenario The inputs that stay the same. Set `machinesPerCluster` to let the machines follow the clusters.
+ * @param options The date from which growth counts. It defaults to the current date.
  * @throws Error if an input is invalid. The message names the field and the values it accepts.
  * @example
  * Plot.lineY(sweep({clusters: [100, 200, 400], provider: ["aws", "gcp"]}), {x: "clusters", y: "monthlyUsd", stroke: "provider"});
  */
 export function sweep<Key extends keyof ScenarioInput>(
   axes: {readonly [Field in Key]: readonly ScenarioInput[Field][]},
-  scenario: ScenarioInput = {}
+  scenario: ScenarioInput = {},
+  options: PlanOptions = {}
 ): (SweepRow & Required<Pick<ScenarioInput, Exclude<Key, keyof SweepRow>>>)[] {
   let combinations: object[] = [{}];
   for (const [key, values] of Object.entries(axes)) {
@@ -226,31 +230,31 @@ export function sweep<Key extends keyof ScenarioInput>(
   }
 
   // A fixed input may suit only some combinations, such as an AWS quota in a sweep over providers.
-  const points = combinations.map((varied) => ({varied, ...loadScenario({...scenario, ...varied})}));
-  const problems = points.flatMap(({input, priced}) => findUnusableInput(input, priced) ?? []);
+  const points = combinations.map((varied) => ({
+    varied,
+    ...loadScenario(mergeSettings(expandShortForms(scenario), expandShortForms({...varied})), options)
+  }));
+  const problems = points.flatMap((point) => findUnusableInput(point) ?? []);
   const problem = problems.find(({field}) => problems.length === points.length || Object.hasOwn(axes, field));
   if (problem) throw new Error(formatFieldValidationError(problem));
 
-  return points.map(({varied, input, priced}) => ({
+  return points.map(({varied, input, catalog: priced}) => ({
     ...(varied as Required<Pick<ScenarioInput, Key>>),
     ...toSweepRow(planBom(input, priced))
   }));
 }
 
-function resolveToday(input: ScenarioInput, {today = new Date().toISOString().slice(0, 10)}: PlanOptions): string {
-  validateToday(input, today);
-  return today;
+function resolveToday({today = new Date().toISOString().slice(0, 10)}: PlanOptions): string {
+  const parsed = parsePartialDate(String(today));
+  if ("date" in parsed && parsed.date === today && /^\d{4}-\d\d-\d\d$/.test(today)) return today;
+  throw new Error(`options.today must be a date such as 2027-01-31, got ${JSON.stringify(today)}`);
 }
 
-function validateToday(input: ScenarioInput, today: string | undefined): void {
+/** A plan file records its forecast's dates, so it does not take them from the clock. */
+function requireToday(input: ScenarioInput, {today}: PlanOptions): void {
   const field = findFieldThatSpecifiesGrowth(input);
   if (today === undefined && field)
     throw new Error(`options.today is required if ${field} is set. Use a date such as 2027-01-31.`);
-  if (today === undefined) return;
-
-  const parsed = parsePartialDate(String(today));
-  if (!("date" in parsed) || parsed.date !== today || !/^\d{4}-\d\d-\d\d$/.test(today))
-    throw new Error(`options.today must be a date such as 2027-01-31, got ${JSON.stringify(today)}`);
 }
 
 function validateRiskOptions({draws, seed}: RiskOptions): void {
@@ -260,24 +264,19 @@ function validateRiskOptions({draws, seed}: RiskOptions): void {
     throw new Error(`options.seed must be a number, such as 1, got ${seed}`);
 }
 
-interface PricedScenario {
-  readonly input: ScenarioInput;
-  readonly priced: Catalog;
-}
-
-/** Validates a scenario, and returns it with the catalog and the price book that it uses. */
-function prepareScenario(scenario: ScenarioInput): PricedScenario {
-  const loaded = loadScenario(scenario);
-  const problem = findUnusableInput(loaded.input, loaded.priced);
+/** Validates and prepares a scenario. */
+function readScenario(scenario: ScenarioInput, options: PlanOptions): PreparedScenario {
+  const prepared = loadScenario(scenario, options);
+  const problem = findUnusableInput(prepared);
   if (problem) throw new Error(formatFieldValidationError(problem));
-  return loaded;
+  return prepared;
 }
 
 /**
  * Returns the first hardware choice, quota or price that does not exist. A saved scenario can keep the quotas and
  * prices of another provider, so those are valid.
  */
-function findUnusableInput(input: ScenarioInput, priced: Catalog): FieldValidationError | undefined {
+function findUnusableInput({input, catalog: priced}: PreparedScenario): FieldValidationError | undefined {
   const unknownPrice = Object.keys(input.prices ?? {}).find(
     (id) => !priceBookIds.some((bookId) => getOverridablePriceIds(books[bookId]).has(id))
   );
@@ -290,9 +289,9 @@ function findUnusableInput(input: ScenarioInput, priced: Catalog): FieldValidati
 }
 
 /** Validates the fields of a scenario, and loads its price books. */
-function loadScenario(scenario: ScenarioInput): PricedScenario {
-  const input = validateScenario(scenario, catalog);
-  return {input, priced: applyOverrides(getPricedCatalog(...resolvePriceBookIds(input)), input)};
+function loadScenario(scenario: ScenarioInput, options: PlanOptions): PreparedScenario {
+  const input = implyGrowthMode(validateScenario(scenario, catalog));
+  return prepareScenario(input, getPricedCatalog(...resolvePriceBookIds(input)), resolveToday(options));
 }
 
 /** Returns the same catalog for every call with the same price books, because the model keeps its caches per catalog. */

@@ -40,12 +40,13 @@ describe("documentation", () => {
     const [, command = ""] = readme.match(/^npm run --silent headroom -- (.+)$/m) ?? [];
     const [, sample] = readme.match(/```text\n([^`]+)\n```/) ?? [];
     const output = await commandOutput(`${command} --format table`);
-    const [printed = "no BOM"] = output.match(/^Bill of materials.*?^Required today [^\n]*/ms) ?? [];
+    const [printed = "no BOM"] = output.match(/^Bill of materials.*?^First order [^\n]*/ms) ?? [];
     expect(sample).toBe(printed);
   });
 
   test("states the current vCPU totals of both sizing methods in the README", () => {
-    const pattern = /For (\d+) clusters with ([\d,]+) machines, Headroom sizes .*? at (\d+) vCPU\. .* recommends (\d+)/;
+    const pattern =
+      /For today's (\d+) clusters with ([\d,]+) machines, Headroom sizes .*? at (\d+) vCPU\. .* recommends (\d+)/;
     const quoted = readFileSync("README.md", "utf8").match(pattern) ?? [];
     const [clusters = 0, machines = 0, vcpu, guide] = quoted.slice(1).map((digits) => Number(digits.replace(",", "")));
     const {bases} = plan({clusters, machines}, catalog);

@@ -100,7 +100,9 @@ export function deriveScenarioFromClusterSnapshots(
   // If --clusters is set, keep the observed number of machines per cluster.
   const scaledMachines =
     flagInput.clusters && clusters && machines && Math.round((machines / clusters) * flagInput.clusters);
-  const input = context.withFlags({...detected, ...(scaledMachines && {machines: scaledMachines}), ...saved});
+  const scaled = scaledMachines &&
+    saved.machines === undefined && {clusters: flagInput.clusters, machines: scaledMachines};
+  const input = context.withFlags({...detected, ...saved, ...scaled} as ScenarioInput);
 
   // The verify command puts the assumptions and growth trends in its report instead.
   if (command.name !== "verify")

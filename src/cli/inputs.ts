@@ -20,28 +20,29 @@ import {
   parseScenarioFile
 } from "../lib/inputs/scenario/file.js";
 import {CURRENT_DEFAULTS_VERSION, inferOnPremPriceBookFromOverrides} from "../lib/inputs/scenario/legacy-defaults.js";
-import {applyOverrides} from "../lib/inputs/scenario/overrides/apply.js";
+import {mergeSettings} from "../lib/inputs/scenario/machine-ratio.js";
 import {findOverrideProblem} from "../lib/inputs/scenario/overrides/validate.js";
 import {formatNameNumberPairs} from "../lib/inputs/scenario/parse.js";
 import {formatPoolChoices, listPoolChoices} from "../lib/inputs/scenario/pool-choices.js";
-import {expandRegionShorthands} from "../lib/inputs/scenario/region-counts.js";
 import {
   completeScenario,
   findConflictBetweenScenarioFields,
   resolvePriceBookIds
 } from "../lib/inputs/scenario/scenario.js";
+import {implyGrowthMode} from "../lib/inputs/scenario/short-forms.js";
 import {loadCustomPriceBook} from "../lib/model/cost/custom-price-book.js";
 import {describeSuspiciousQuote, findSuspiciousPrices} from "../lib/model/cost/price-table.js";
 import {getOverridablePriceIds} from "../lib/model/cost/pricing.js";
-import {withDate} from "../lib/model/fleet/calendar.js";
+import {prepareScenario, resolveFleetSize} from "../lib/model/plan/prepare.js";
 import {findUnusableHardwareChoice} from "../lib/model/plan/unusable-hardware.js";
 import {findUnknownQuotaName} from "../lib/notices/open-quotas.js";
 import type {SnapshotWithFileName} from "../operations/health-check/snapshot-history.js";
 import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
 import {describeFileFromEarlierRelease} from "./earlier-release.js";
 import type {CliEnvironment} from "./environment.js";
-import {describeMilestoneConflict, sizeFleetFromMilestones} from "./milestones.js";
+import {describeMilestoneConflict} from "./milestones.js";
 import {printOverrideNotices} from "./override-notices.js";
+import {describeScaledMachines, resizeSavedFleet} from "./saved-fleet.js";
 
 /**
  * The parsed command line and input loaders that every command handler receives. On bad input, the loaders throw an
@@ -109,16 +110,10 @@ export async function createCliInvocation(
     loadPriceBook: book,
     snapshots: command.cluster ? (await import("./cluster.js")).readClusterSnapshotFiles(command.cluster, files) : [],
     loadPricedCatalog: async (input: ScenarioInput) =>
-      withDate(
-        applyOverrides(withPriceBooks(catalog, await loadBooks(resolvePriceBookIds(input))), input),
-        input,
-        today
-      ),
+      prepareScenario(input, withPriceBooks(catalog, await loadBooks(resolvePriceBookIds(input))), today).catalog,
     withFlags(saved: ScenarioInput): ScenarioInput {
-      // Region counts from flags replace a saved fleet size. Saved counts scale with --clusters.
-      const {clusters: _clusters, machines: _machines, ...unsized} = saved;
-      const base = command.input.regionClusters ? unsized : expandRegionShorthands(saved);
-      const merged = {...growth.defaults, ...(approve?.(base) ?? base), ...command.input};
+      const resized = resizeSavedFleet(saved, command.input);
+      const merged = {...growth.defaults, ...mergeSettings(approve?.(resized) ?? resized, command.input)};
       const {overrides, prices, pools} = command.input;
       if (pools?.length) merged.pools = formatPoolChoices(listPoolChoices([...(saved.pools ?? []), ...pools]));
       if (overrides) merged.overrides = {...saved.overrides, ...overrides};
@@ -130,7 +125,11 @@ export async function createCliInvocation(
       const input = command.input.prices ? inferOnPremPriceBookFromOverrides(merged) : merged;
       const problem = findConflictBetweenScenarioFields(input);
       if (problem) throw new Error(`${formatFlagAsTyped(problem.field, command)} ${problem.message}`);
-      return sizeFleetFromMilestones(expandRegionShorthands(input), catalog, today);
+
+      const sized = resolveFleetSize(input, catalog, today);
+      const note = describeScaledMachines(saved, command.input, sized);
+      if (note) log(note);
+      return sized;
     },
     async rejectUnknownPrice({prices}: ScenarioInput, bookId?: PriceBookId): Promise<void> {
       if (!prices) return;
@@ -276,9 +275,7 @@ async function readFlagInput(
     Object.assign(flagInput, await importScenarioListsFromFiles(command, importScenario, files));
   }
 
-  const withMode = (settings: ScenarioInput): ScenarioInput =>
-    settings.milestones?.length ? {mode: "milestones", ...settings} : settings;
-  return {...withMode(saved), ...withMode(flagInput)};
+  return {...implyGrowthMode(saved), ...implyGrowthMode(flagInput)};
 }
 
 /**

@@ -7,8 +7,9 @@ import {parseLocalizedNumber} from "../lib/common/text/numbers.js";
 import {throwInvalidValue, unwrapParseResult, withErrorPrefix} from "../lib/common/text/parse.js";
 import {getDeploymentConfigParameterValue} from "../lib/inputs/catalog/flags.js";
 import type {PriceBook, PriceBookId} from "../lib/inputs/catalog/price-books.js";
-import {type ScenarioInput, toFlagName} from "../lib/inputs/scenario/fields.js";
+import {type FieldKey, type ScenarioInput, toFlagName} from "../lib/inputs/scenario/fields.js";
 import {serializeFieldValue} from "../lib/inputs/scenario/link.js";
+import {mergeSettings} from "../lib/inputs/scenario/machine-ratio.js";
 import {findOverrideProblem} from "../lib/inputs/scenario/overrides/validate.js";
 import {resolvePriceBookIds} from "../lib/inputs/scenario/scenario.js";
 import type {DeploymentConfigTables} from "../operations/config/tables.js";
@@ -16,8 +17,8 @@ import {renderKubernetesObjectsByTemplateId, toYaml} from "../operations/config/
 import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
 import type {PartialCommandResult} from "./environment.js";
 import {type CliInvocation, readScenarioFileIfGiven} from "./inputs.js";
-import {sizeFleetFromMilestones} from "./milestones.js";
 import {printOverrideNotices} from "./override-notices.js";
+import {describeKeptRatio, resizeSavedFleet} from "./saved-fleet.js";
 
 /** Runs `headroom sweep` and streams one row per scenario. With --job, it returns a Kubernetes Job manifest instead. */
 export async function runSweepCommand(call: CliInvocation): Promise<PartialCommandResult> {
@@ -25,9 +26,16 @@ export async function runSweepCommand(call: CliInvocation): Promise<PartialComma
   const {axes, job, shard = UNSHARDED_SWEEP, input} = command;
   const format = command.format === "ndjson" ? "ndjson" : "csv";
   const saved = await readScenarioFileIfGiven(call);
-  const merged = {...saved, ...input};
-  const variesSize = axes.some(({key}) => key === "clusters");
-  const fixed = variesSize ? merged : {...sizeFleetFromMilestones(merged, catalog, call.today)};
+  const isVaried = (field: FieldKey) => axes.some(({key}) => key === field);
+  const resized = resizeSavedFleet(saved, isVaried("clusters") ? {clusters: 1, ...input} : input);
+  const fixed = {...mergeSettings(resized, input)};
+  if (
+    typeof fixed.machinesPerCluster === "number" &&
+    saved.machines &&
+    !input.machinesPerCluster &&
+    !isVaried("machines")
+  )
+    files.log(describeKeptRatio(fixed.machinesPerCluster));
   if (input.overrides) fixed.overrides = {...saved.overrides, ...input.overrides};
 
   // The per-node overhead depends on the platform. If that varies, each row reports its own error.
@@ -42,7 +50,10 @@ export async function runSweepCommand(call: CliInvocation): Promise<PartialComma
   if (job !== undefined)
     return {output: formatJobYaml({grid, format, ...parseJobSettings(command)}, files.loadConfigTables())};
 
-  const {lines, rows, errors} = files.runSweep({grid, shard, catalog, books: await loadSweepBooks(grid, call)}, format);
+  const {lines, rows, errors} = files.runSweep(
+    {grid, shard, catalog, today: call.today, books: await loadSweepBooks(grid, call)},
+    format
+  );
   const notes = () => [
     ...axes
       .filter(({points, requestedCount: requested}) => points.length < requested)

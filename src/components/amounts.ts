@@ -62,8 +62,7 @@ export function createPriceBookImportExportButtons(input: ScenarioInput, book: P
     const {formatPriceBookCsv} = await import("../lib/model/cost/custom-price-book.js");
     downloadFile(
       formatDownloadFileName("prices", {name: book.customName || book.id, clusters: 0}, "csv"),
-      formatPriceBookCsv(book),
-      "text/csv"
+      formatPriceBookCsv(book)
     );
   };
   const removeBook = () => {

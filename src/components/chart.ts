@@ -2,7 +2,7 @@
 
 import * as Plot from "@observablehq/plot";
 import {html, svg} from "htl";
-import {downloadFile} from "./files.js";
+import {createDownloadButton} from "./download.js";
 
 const lastWidthByTitle = new Map<string, number>();
 const INITIAL_WIDTH_PX = 800;
@@ -29,9 +29,14 @@ export function renderChart(
   const downloadSvg = async () => {
     const {serializeChartAsSvg: svgFile} = await import("./svg-file.js");
     const drawing = container.querySelector<SVGSVGElement>("svg:last-of-type");
-    if (drawing) downloadFile(`${title.slice(0, 60)}.svg`, svgFile(drawing, title), "image/svg+xml");
+    if (!drawing) throw new Error("the chart is empty");
+    return {name: `${title.slice(0, 60)}.svg`, content: svgFile(drawing, title)};
   };
-  const button = html`<button type="button" class="quiet take" aria-label=${`Download SVG: ${title}`} onclick=${downloadSvg}>Download SVG</button>`;
+  const button = createDownloadButton("Download SVG", downloadSvg, {
+    name: `Download SVG: ${title}`,
+    className: "quiet take",
+    key: "chart"
+  });
   const root = html`<figure class="chart"><figcaption>${title} ${button}</figcaption>${container}</figure>`;
 
   const draw = (width: number) => {

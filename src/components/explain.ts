@@ -1,26 +1,16 @@
-// Opens the panel that explains how a clicked number was calculated, and creates download buttons for the page's plan.
+// Opens the panel that explains how a clicked number was calculated.
 
 import {groups} from "d3-array";
 import {html} from "htl";
 import {explain} from "../lib/analyses/explain/explain.js";
 import {convertDollarAmountsInText, getDisplayCurrency} from "../lib/common/text/currency.js";
 import {formatQuantity, formatUpToTenDecimals, upperFirst} from "../lib/common/text/format.js";
-import {getErrorMessage} from "../lib/common/text/parse.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
-import {formatAddress} from "../lib/inputs/scenario/address.js";
 import {findFieldKey, scenarioFields} from "../lib/inputs/scenario/fields.js";
-import {
-  appendQueryParameters,
-  extractPageSpecificQueryParams,
-  formatScenarioQuery
-} from "../lib/inputs/scenario/link.js";
 import {findOverridableScenarioEntry} from "../lib/inputs/scenario/overrides/targets.js";
 import type {Explanation} from "../lib/model/base/explanation.js";
-import {getInputs} from "../lib/model/plan/bom-plan.js";
 import type {Plan} from "../lib/model/plan/plan.js";
-import {downloadFile, formatDownloadFileName} from "./files.js";
 import {createOverrideEditor} from "./override-editor.js";
-import {readQuery} from "./state/address.js";
 import type {ScenarioStore} from "./state/store.js";
 
 /**
@@ -30,10 +20,8 @@ import type {ScenarioStore} from "./state/store.js";
 const registeredPlans = new Map<string, {plan: Plan; catalog: Catalog; explain: typeof explain}>();
 
 /**
- * Records which plan the page is showing, and returns it. Clicking a number then shows its formula from this plan, and
- * download buttons export this plan.
- * @param name identifies an additional plan on the page. Wrap its numbers in `data-plan="<name>"`. Download buttons
- *   always export the unnamed plan.
+ * Records which plan the page is showing, and returns it. Clicking a number then shows its formula from this plan.
+ * @param name identifies an additional plan on the page. Wrap its numbers in `data-plan="<name>"`.
  */
 export function registerDisplayedPlan(plan: Plan, catalog: Catalog, name = "", explainPath = explain): Plan {
   registeredPlans.set(name, {plan, catalog, explain: explainPath});
@@ -59,40 +47,6 @@ let scenarioStore: ScenarioStore | undefined;
  */
 export function enableOverrideEditingInFormulaPanel(store: ScenarioStore): void {
   scenarioStore = store;
-}
-
-/**
- * Creates a button that downloads the file from `buildContent`, which receives the displayed plan and a link to it.
- * Errors appear beside the button.
- *
- * The button does nothing until the page has passed its plan to `registerDisplayedPlan()`.
- */
-export function createPlanDownloadButton(
-  title: string,
-  fileKind: string,
-  extension: string,
-  buildContent: (plan: Plan, catalog: Catalog, link: string) => BlobPart | Promise<BlobPart>
-): HTMLElement {
-  const message = html`<span role="alert" class="message"></span>`;
-  const onClick = async () => {
-    const {plan, catalog} = registeredPlans.get("") ?? {};
-    if (!plan || !catalog) return;
-    try {
-      const query = appendQueryParameters(
-        formatScenarioQuery(getInputs(plan), catalog),
-        extractPageSpecificQueryParams(readQuery())
-      );
-      const link = location.origin + location.pathname + formatAddress(query);
-      downloadFile(
-        formatDownloadFileName(fileKind, getInputs(plan), extension),
-        await buildContent(plan, catalog, link)
-      );
-      message.textContent = "";
-    } catch (error) {
-      message.textContent = `Download failed: ${getErrorMessage(error)}.`;
-    }
-  };
-  return html`<span class="download"><button type="button" onclick=${onClick}>${title}</button>${message}</span>`;
 }
 
 const title = html`<h2 id="explain-title"></h2>`;

@@ -7,9 +7,9 @@ import {closeMenuOnDismiss} from "./menu.js";
 
 const REVOKE_MS = 10_000;
 
-/** Downloads content as a file with the given name and MIME type. */
-export function downloadFile(name: string, content: BlobPart, type = ""): void {
-  const url = URL.createObjectURL(new Blob([content], {type}));
+/** Downloads content as a file. The browser takes its type from the name's extension. */
+export function downloadFile(name: string, content: BlobPart): void {
+  const url = URL.createObjectURL(new Blob([content]));
   html`<a href=${url} download=${name}></a>`.click();
   setTimeout(() => URL.revokeObjectURL(url), REVOKE_MS);
 }

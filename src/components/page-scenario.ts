@@ -55,6 +55,11 @@ export function isScenarioSettled(): boolean {
   return page?.store.isSettled ?? true;
 }
 
+/** Ends the wait for further changes, so that slow calculations start at once. */
+export function settleScenario(): void {
+  page?.store.settle();
+}
+
 /** Resolves to the page's scenario store once the input bar has been created. */
 export async function getScenarioStore(): Promise<ScenarioStore> {
   return (await pageReady).store;

@@ -1,7 +1,7 @@
 // Creates the button that downloads a plan's workbook. The code that builds the workbook is loaded on demand.
 
 import {getInputs} from "../lib/model/plan/bom-plan.js";
-import {createPlanDownloadButton} from "./explain.js";
+import {createPlanDownloadButton} from "./download.js";
 import {readQuery} from "./state/address.js";
 import {getTodayIsoDate} from "./state/today.js";
 import {ask} from "./workers/ask.js";
@@ -13,7 +13,7 @@ export function createWorkbookDownloadButton(): HTMLElement {
     const [{buildPlanWorkbook}, {forecastGrowthWithP90Budget}, budget] = await Promise.all([
       import("../lib/outputs/workbooks.js"),
       import("../lib/analyses/risk/budget.js"),
-      ask("budget", getInputs(plan))
+      ask("budget", getInputs(plan), {channel: "export"})
     ]);
     const forecast = forecastGrowthWithP90Budget(getInputs(plan), catalog, getTodayIsoDate(), readQuery(), budget);
     return buildPlanWorkbook(plan, forecast, link);

@@ -8,6 +8,7 @@ import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {formatScenarioQuery, type ParsedScenarioQuery} from "../lib/inputs/scenario/link.js";
 import {initialExampleScenario} from "../lib/inputs/scenario/scale-tiers.js";
 import {completeScenario, resolvePriceBookId} from "../lib/inputs/scenario/scenario.js";
+import {resolveFleetSize} from "../lib/model/plan/prepare.js";
 import {renderAssumptionList} from "./assumptions.js";
 import {createButton, dimStaleResultElements, el} from "./dom.js";
 import {enableOverrideEditingInFormulaPanel} from "./explain.js";
@@ -53,7 +54,7 @@ export function createScenarioInput(
   );
 
   function load(next: ParsedScenarioQuery, message: string): void {
-    store.replace(next.input, message);
+    store.replace(resolveFleetSize(next.input, catalog, getTodayIsoDate()), message);
     store.setBaseline(store.value);
     report(next);
   }
@@ -88,7 +89,7 @@ export function createScenarioInput(
   });
   onProvisionalPlanSettled(store, notifyCells);
   root.addEventListener("input", (event) => event.target !== root && event.stopImmediatePropagation());
-  syncStoreWithUrl(store, fallback);
+  syncStoreWithUrl(store, fallback, report);
   listenForUndo(store);
   enableOverrideEditingInFormulaPanel(store);
   report(opened);
@@ -127,7 +128,11 @@ async function checkSimulationParameters(tables: Catalog, input: ScenarioInput):
   return listSimulationQueryProblems(query, input, await loadCatalogWithPrices(tables, input));
 }
 
-function syncStoreWithUrl(store: ScenarioStore, fallback: ScenarioInput): void {
+function syncStoreWithUrl(
+  store: ScenarioStore,
+  fallback: ScenarioInput,
+  report: (opened: ParsedScenarioQuery) => void
+): void {
   const write = () => writeScenarioToUrl(store);
   store.on("settle", () => {
     write();
@@ -141,7 +146,9 @@ function syncStoreWithUrl(store: ScenarioStore, fallback: ScenarioInput): void {
   // before the document, where site.ts copies the URL's query onto the link.
   addEventListener("click", () => store.settle(), {capture: true});
   addEventListener("popstate", () => {
-    const {input, baseline} = readScenarioFromUrl(store.catalog, fallback);
+    const opened = readScenarioFromUrl(store.catalog, fallback);
+    const {input, baseline} = opened;
+    report(opened);
     const link = (scenario: ScenarioInput) => formatScenarioQuery(scenario, store.catalog);
     if (link(input) !== link(store.value)) store.replace(input);
     if (link(baseline) !== link(store.baseline)) store.setBaseline(baseline);

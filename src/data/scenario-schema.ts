@@ -1,10 +1,11 @@
 // Builds the Zod schema and the published JSON Schema of a scenario file from the table of settings.
 
 import {z} from "zod";
-import {MAX_NAME_LENGTH} from "../lib/common/text/parse.js";
+import {getErrorMessage, MAX_NAME_LENGTH} from "../lib/common/text/parse.js";
 import {type FieldDefinition, getAutoOrNoneKeyword} from "../lib/inputs/scenario/field-kinds.js";
-import {type FieldKey, fieldKeys, type ScenarioInput, scenarioFields} from "../lib/inputs/scenario/fields.js";
-import {scenarioSchemaId} from "../lib/inputs/scenario/file.js";
+import {type FieldKey, fieldKeys, scenarioFields, toFlagName} from "../lib/inputs/scenario/fields.js";
+import {scenarioSchemaId, validateScenario} from "../lib/inputs/scenario/file.js";
+import {modernizeLegacyFlagValue} from "../lib/inputs/scenario/flag-names.js";
 import {CURRENT_DEFAULTS_VERSION} from "../lib/inputs/scenario/legacy-defaults.js";
 import {
   allowedControlPlaneReplicaCounts,
@@ -12,7 +13,8 @@ import {
   describeAllowedValues,
   validateFieldValue
 } from "../lib/inputs/scenario/parse.js";
-import {findConflictBetweenScenarioFields, formatFieldValidationError} from "../lib/inputs/scenario/scenario.js";
+import {infrastructureOptions} from "../lib/inputs/scenario/runs-on.js";
+import {settingAliases} from "../lib/inputs/scenario/short-forms.js";
 
 const regionSchema = z.strictObject({
   name: z.string().min(1).max(MAX_NAME_LENGTH).describe("Region name. It must not contain , : or @"),
@@ -117,6 +119,45 @@ function buildTypeSchema(field: FieldDefinition): z.ZodType {
 const fieldSchemas = Object.fromEntries(fieldKeys.map((key) => [key, fieldSchema(key)]));
 const inputRegionSchema = regionSchema.extend({share: regionSchema.shape.share.optional()});
 
+const storedSchemas = {
+  ...fieldSchemas,
+  regions: z.array(inputRegionSchema).min(1).max(scenarioFields.regions.maxItems)
+};
+
+/** Lists what a person can write for a choice besides its stored options: flag keywords and managed services. */
+function listShortOptions(key: FieldKey): string[] {
+  const field: FieldDefinition = scenarioFields[key];
+  if (field.type !== "choice") return [];
+  const written =
+    key === "provider"
+      ? infrastructureOptions.map(({id}) => id)
+      : field.options.map((option) => modernizeLegacyFlagValue(toFlagName(key), option));
+  return written.filter((option) => !field.options.includes(option));
+}
+
+function withShortForms(key: FieldKey): z.ZodType {
+  const schema = fieldSchemas[key] as z.ZodType;
+  const {maxItems} = scenarioFields.regions;
+  if (key === "regions")
+    return z
+      .union([
+        z
+          .array(z.union([inputRegionSchema, regionSchema.shape.name]))
+          .min(1)
+          .max(maxItems),
+        z.int().min(1).max(maxItems)
+      ])
+      .describe("The fleet's regions, their names for an even split, or their number.");
+
+  const options = listShortOptions(key);
+  return options.length ? z.union([schema, z.enum(options)]).describe(schema.description ?? "") : schema;
+}
+
+const writtenSchemas = Object.fromEntries([
+  ...fieldKeys.map((key) => [key, withShortForms(key)]),
+  ...Array.from(settingAliases, ([alias, key]) => [alias, withShortForms(key)])
+]);
+
 /** This schema validates a scenario file, in which every setting is optional. */
 export const scenarioFileSchema = z
   .strictObject({
@@ -126,15 +167,21 @@ export const scenarioFileSchema = z
       .min(1)
       .max(CURRENT_DEFAULTS_VERSION)
       .describe("Version of the defaults that apply to omitted fields"),
-    ...fieldSchemas,
-    regions: z.array(inputRegionSchema).min(1).max(scenarioFields.regions.maxItems)
+    ...writtenSchemas
   })
   .partial()
-  .superRefine((input, context) => {
-    const problem = findConflictBetweenScenarioFields(input as ScenarioInput);
-    if (problem) context.addIssue({code: "custom", message: formatFieldValidationError(problem)});
+  .superRefine(({schema: _schema, version: _version, ...settings}, context) => {
+    try {
+      validateScenario(settings);
+    } catch (error) {
+      context.addIssue({code: "custom", message: getErrorMessage(error)});
+    }
   })
   .describe("A Headroom scenario. Omitted fields use their defaults.");
+
+/** Returns the JSON Schema of each setting as Headroom writes it, without short forms. */
+export const listStoredFieldSchemas = (): Record<string, unknown> =>
+  z.toJSONSchema(z.strictObject(storedSchemas)).properties ?? {};
 
 /** Returns the published JSON Schema of a scenario file as formatted text. */
 export const formatScenarioJsonSchema = (): string =>

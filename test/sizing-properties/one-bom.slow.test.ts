@@ -147,7 +147,8 @@ describe.each(cases)("%s: %j", (_kind, _fleet, getInput) => {
     }
 
     const [, link = ""] = /machines?: configuration(\S+)/.exec(texts) ?? [];
-    const {input: linked} = parseScenarioQuery(parseAddress(new URL(link, "http://localhost")).query, catalog);
+    const {query = ""} = parseAddress(new URL(link, "http://localhost"));
+    const {input: linked} = parseScenarioQuery(query, catalog);
     expect(linked.clusters).toBe(input.clusters);
   });
 

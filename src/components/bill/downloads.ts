@@ -4,7 +4,7 @@ import type {P10P50P90} from "../../lib/analyses/risk/summary.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {getTodaysPlan} from "../../lib/model/plan/bom-plan.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
-import {createPlanDownloadButton} from "../explain.js";
+import {createPlanDownloadButton} from "../download.js";
 import {createDropdownMenu} from "../files.js";
 import {createWorkbookDownloadButton} from "../plan-workbook.js";
 import {readQuery} from "../state/address.js";

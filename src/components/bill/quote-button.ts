@@ -1,6 +1,6 @@
 // Creates the button that downloads the request for quote. The BOM page and the Orders page share it.
 
-import {createPlanDownloadButton} from "../explain.js";
+import {createPlanDownloadButton} from "../download.js";
 import {computeMonthlyGrowthForecastSync} from "../limits/forecast.js";
 import {loadPurchaseOrderDescriptions} from "../order-texts.js";
 

@@ -1,6 +1,6 @@
 // Renders the Cost page's Download menu. The columns of the line items are a released interface, so they stay in USD.
 
-import {createPlanDownloadButton} from "../explain.js";
+import {createPlanDownloadButton} from "../download.js";
 import {createDownloadMenu} from "../files.js";
 import {createWorkbookDownloadButton} from "../plan-workbook.js";
 

@@ -2,24 +2,25 @@
 
 import {type CsvCell, formatCsv} from "../../lib/common/text/format.js";
 import {getInputs} from "../../lib/model/plan/bom-plan.js";
-import {createButton} from "../dom.js";
-import {downloadFile, formatDownloadFileName} from "../files.js";
+import {createDownloadButton} from "../download.js";
+import {formatDownloadFileName} from "../files.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 
 /** Creates a button that downloads a table as CSV. Each row lists its cells in the order of `headings`. */
 export function createTableCsvExportButton(
-  {plan, currency}: PlanRenderContext,
+  live: PlanRenderContext,
   title: string,
   headings: readonly string[],
   rows: readonly (readonly CsvCell[])[]
 ): HTMLElement {
+  const {plan, currency} = live;
   const exportTable = () => {
     const records = rows.map((cells) => ({
       ...Object.fromEntries(headings.map((heading, column) => [heading, cells[column]])),
       Currency: currency.code
     }));
     const name = formatDownloadFileName(title.replaceAll(" ", "-"), getInputs(plan), "csv");
-    downloadFile(name, formatCsv([...headings, "Currency"], records), "text/csv");
+    return {name, content: formatCsv([...headings, "Currency"], records)};
   };
-  return Object.assign(createButton("Export CSV", exportTable), {ariaLabel: `Export CSV: ${title}`});
+  return createDownloadButton("Export CSV", exportTable, {name: `Export CSV: ${title}`, source: live});
 }

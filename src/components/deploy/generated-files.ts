@@ -15,8 +15,9 @@ import {
 import {generateSizingOnlyConfigFiles} from "../../operations/config/sizing-overlays.js";
 import {resolveTargetComponentVersions} from "../../operations/config/versions.js";
 import {zipConfigFiles} from "../../operations/config/zip.js";
-import {createButton, dimElementWhenStale, el} from "../dom.js";
-import {downloadFile, formatDownloadFileName, renderCopyableCode} from "../files.js";
+import {dimElementWhenStale, el} from "../dom.js";
+import {createDownloadButton} from "../download.js";
+import {formatDownloadFileName, renderCopyableCode} from "../files.js";
 import {collapseWithShowAllButton, renderTable} from "../table.js";
 import type {ConfigGenerationFormValues} from "./file-options.js";
 
@@ -45,13 +46,13 @@ export function createConfigZipDownloadButton(
   {context, files}: GeneratedDeploymentConfig,
   className = ""
 ): HTMLElement {
-  const download = () =>
-    downloadFile(
-      formatDownloadFileName("config", getInputs(context.plan), "zip"),
-      zipConfigFiles(files),
-      "application/zip"
-    );
-  return dimElementWhenStale(createButton(`Download ${files.length} files (ZIP)`, download, className));
+  const download = () => ({
+    name: formatDownloadFileName("config", getInputs(context.plan), "zip"),
+    content: zipConfigFiles(files)
+  });
+  return dimElementWhenStale(
+    createDownloadButton(`Download ${files.length} files (ZIP)`, download, {className, key: "config"})
+  );
 }
 
 export function renderGeneratedConfigSummary({context, files, isSizingOnly}: GeneratedDeploymentConfig): HTMLElement {

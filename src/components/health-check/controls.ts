@@ -5,7 +5,7 @@ import type {ParsedHealthCheckFiles} from "../../operations/detected-scenario.js
 import {buildPromqlScript} from "../../operations/health-check/prometheus.js";
 import type {HealthCheckDefinitions} from "../../operations/health-check/tables.js";
 import {createButton, el} from "../dom.js";
-import {downloadFile} from "../files.js";
+import {createDownloadButton} from "../download.js";
 import {createScenarioInput} from "../scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import type {CompletedHealthCheck} from "./health-check.js";
@@ -52,8 +52,8 @@ export function createSampleHealthCheckToggle(
   return root;
 }
 
-function scriptButton(text: string, name: string, buildScript: () => string): HTMLElement {
-  return createButton(text, () => downloadFile(name, buildScript(), "text/x-shellscript"));
+function scriptButton(text: string, name: string, buildScript: () => string, source?: PlanRenderContext): HTMLElement {
+  return createDownloadButton(text, () => ({name, content: buildScript()}), {source});
 }
 
 export function createSnapshotScriptDownloadButton({clusterScript}: HealthCheckDefinitions): HTMLElement {
@@ -61,13 +61,19 @@ export function createSnapshotScriptDownloadButton({clusterScript}: HealthCheckD
 }
 
 export function createMetricsScriptDownloadButtons(
-  {plan, catalog}: PlanRenderContext,
+  live: PlanRenderContext,
   tables: HealthCheckDefinitions
 ): HTMLElement {
+  const {plan, catalog} = live;
   return el(
     "div",
     "row",
-    scriptButton("Download Prometheus script", "headroom-promql.sh", () => buildPromqlScript(plan, tables, catalog)),
+    scriptButton(
+      "Download Prometheus script",
+      "headroom-promql.sh",
+      () => buildPromqlScript(plan, tables, catalog),
+      live
+    ),
     scriptButton("Download object inventory script", "headroom-objects.sh", () => tables.objectsScript)
   );
 }

@@ -4,7 +4,7 @@ import {convertDollarAmountsInText, formatUsdInCurrency, getDisplayCurrency} fro
 import {formatLayoutsCsv} from "../../lib/outputs/layouts.js";
 import {createApplyButton} from "../designs/apply-button.js";
 import {dimElementWhenStale, el} from "../dom.js";
-import {createPlanDownloadButton} from "../explain.js";
+import {createPlanDownloadButton} from "../download.js";
 import {getScenarioStore, isCurrentScenario} from "../page-scenario.js";
 import {ask} from "../workers/ask.js";
 import type {ComparisonResult} from "./table.js";

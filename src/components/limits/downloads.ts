@@ -1,20 +1,23 @@
 // Renders the Limits page's Download menu. The columns of these files are a released interface, so they stay in USD.
 
 import {renderCsv} from "../../lib/common/text/columns.js";
-import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {getInputs} from "../../lib/model/plan/bom-plan.js";
 import {limitTableColumns} from "../../lib/outputs/limits.js";
-import {createPlanDownloadButton} from "../explain.js";
+import {createPlanDownloadButton} from "../download.js";
 import {createDownloadMenu} from "../files.js";
 import {ask} from "../workers/ask.js";
 import {computeMonthlyGrowthForecastSync} from "./forecast.js";
 
 const loadExports = () => import("../../lib/outputs/growth.js");
 
-export function createLimitsDownloadMenu(input: ScenarioInput): HTMLElement {
+export function createLimitsDownloadMenu(): HTMLElement {
   return createDownloadMenu(
     createPlanDownloadButton("All limits (CSV)", "limits", "csv", ({limits}) => renderCsv(limitTableColumns, limits)),
     createPlanDownloadButton("Monthly forecast (CSV)", "growth", "csv", async (plan, catalog, link) => {
-      const [{formatForecastCsv}, {bands}] = await Promise.all([loadExports(), ask("growthRisk", input)]);
+      const [{formatForecastCsv}, {bands}] = await Promise.all([
+        loadExports(),
+        ask("growthRisk", getInputs(plan), {channel: "export"})
+      ]);
       return formatForecastCsv(computeMonthlyGrowthForecastSync(plan, catalog), catalog, link, bands);
     })
   );

@@ -10,7 +10,7 @@ import {quotaTableColumns} from "../../lib/outputs/limits.js";
 import {checkProviderLimits} from "../../operations/checklists/provider-checks.js";
 import {createCostOrQuotaOverrideInput} from "../amount-input.js";
 import {createButton, el} from "../dom.js";
-import {createPlanDownloadButton} from "../explain.js";
+import {createPlanDownloadButton} from "../download.js";
 import {openFieldEditor} from "../page-scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import {buildTableRow, renderExplainableNumber, renderTable} from "../table.js";
@@ -44,8 +44,8 @@ export function renderProviderQuotaTable({plan, catalog}: PlanRenderContext): HT
     };
   });
 
-  const file = createPlanDownloadButton("Quotas (CSV)", "quotas", "csv", (currentPlan) =>
-    renderCsv(quotaTableColumns, buildQuotaTableRows(currentPlan, catalog))
+  const file = createPlanDownloadButton("Quotas (CSV)", "quotas", "csv", (currentPlan, priced) =>
+    renderCsv(quotaTableColumns, buildQuotaTableRows(currentPlan, priced))
   );
   const countsVcpu = defaults.some(({against}) => against.startsWith("vcpu"));
   const editSizes =

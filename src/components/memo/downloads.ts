@@ -5,7 +5,7 @@ import {forecastGrowth} from "../../lib/analyses/growth/forecast.js";
 import {hasPrice} from "../../lib/outputs/layouts.js";
 import {buildDecisionMemoSpreadsheetRows, formatDecisionMemoCsv} from "../../lib/outputs/memo.js";
 import {createButton, el} from "../dom.js";
-import {createPlanDownloadButton} from "../explain.js";
+import {createPlanDownloadButton} from "../download.js";
 import {createDownloadMenu} from "../files.js";
 import {printCompletePage} from "../print.js";
 import {ask} from "../workers/ask.js";
@@ -24,30 +24,31 @@ export function createMemoDownloadButtons(
       memo,
       rationale.value,
       catalog,
-      await ask("budget", input),
+      await ask("budget", input, {channel: "export"}),
       decision.getText(),
       await loadLayouts()
     );
   const workbook = async () =>
     (await import("../../lib/outputs/workbooks.js")).buildSingleSheetWorkbook("Decision memo", await cells());
   const listOptions = async () => {
-    const options = (await loadLayouts())?.rows.filter(hasPrice).map(({name, changes}) => {
+    const layouts = (await loadLayouts())?.rows.filter(hasPrice).map(({name, changes}) => {
       const {plan, money} = forecastGrowth(applyChanges(input, changes), catalog, memo.date);
       return {name, plan, catalog, money};
     });
-    return options ?? memo.options;
+    return layouts ?? memo.options;
   };
   const comparison = async () =>
     (await import("../../lib/outputs/compare.js")).formatPlanComparisonCsv(await listOptions(), catalog);
 
+  const options = {source: forecast};
   return el(
     "div",
     "row screen-only",
     createButton("Print or save as PDF", printCompletePage, "primary"),
     createDownloadMenu(
-      createPlanDownloadButton("Memo (Excel)", "memo", "xlsx", workbook),
-      createPlanDownloadButton("Memo (CSV)", "memo", "csv", async () => formatDecisionMemoCsv(await cells())),
-      createPlanDownloadButton("Detailed comparison (CSV)", "comparison", "csv", comparison)
+      createPlanDownloadButton("Memo (Excel)", "memo", "xlsx", workbook, options),
+      createPlanDownloadButton("Memo (CSV)", "memo", "csv", async () => formatDecisionMemoCsv(await cells()), options),
+      createPlanDownloadButton("Detailed comparison (CSV)", "comparison", "csv", comparison, options)
     )
   );
 }

@@ -21,7 +21,7 @@ export function renderOrdersActions(result: OrdersResult | undefined): HTMLEleme
     "actions",
     canApprove && createApproveButton(result.input),
     createQuoteDownloadButton("Request for quote (Excel)"),
-    createOrdersExportButton(result)
+    createOrdersExportButton()
   );
 }
 

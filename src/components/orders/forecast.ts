@@ -1,12 +1,15 @@
 // Gives the Orders page its forecast, and renders its heading, its chart and its export button.
 
 import type {OrdersForecast} from "../../lib/analyses/queries/orders.js";
+import {getDisplayCurrency} from "../../lib/common/text/currency.js";
 import {getInputs} from "../../lib/model/plan/bom-plan.js";
+import type {Plan} from "../../lib/model/plan/plan.js";
 import {renderCapacityChart} from "../capacity-chart.js";
-import {createButton, dimElementWhenStale, el} from "../dom.js";
-import {downloadFile, formatDownloadFileName} from "../files.js";
+import {dimElementWhenStale, el} from "../dom.js";
+import {createPlanDownloadButton} from "../download.js";
 import {isCurrentScenario} from "../page-scenario.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
+import {ask} from "../workers/ask.js";
 
 export type OrdersResult = BackgroundCalculationResult<OrdersForecast>;
 
@@ -32,14 +35,13 @@ export function renderOrdersChart({value: {capacity, approvedMonths}}: OrdersRes
   return renderCapacityChart({...capacity, actions: []}, approved);
 }
 
-export function createOrdersExportButton(result: OrdersResult | undefined): HTMLElement {
-  const exportOrders = async () => {
-    if (!result || !isCurrentScenario(result.input)) return;
-    const {plan, value, currency} = result;
-    const {formatScheduleCsv} = await import("../../lib/outputs/schedule.js");
-    const name = formatDownloadFileName("schedule", getInputs(plan), "csv");
-    downloadFile(name, formatScheduleCsv(value.schedule, currency), "text/csv");
+export function createOrdersExportButton(): HTMLElement {
+  const build = async (plan: Plan) => {
+    const [{formatScheduleCsv}, {schedule}] = await Promise.all([
+      import("../../lib/outputs/schedule.js"),
+      ask("orders", getInputs(plan), {channel: "export"})
+    ]);
+    return formatScheduleCsv(schedule, getDisplayCurrency(plan.scenario));
   };
-  const button = createButton("Export orders (CSV)", exportOrders, "primary");
-  return dimElementWhenStale(button, result !== undefined && isCurrentScenario(result.input));
+  return createPlanDownloadButton("Export orders (CSV)", "schedule", "csv", build, {className: "primary"});
 }

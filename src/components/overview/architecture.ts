@@ -42,8 +42,9 @@ import {
   el,
   type UpdatablePageSection
 } from "../dom.js";
+import {createDownloadButton} from "../download.js";
 import {getSiteRootUrl} from "../explain.js";
-import {downloadFile, formatDownloadFileName} from "../files.js";
+import {formatDownloadFileName} from "../files.js";
 import {changeScenario} from "../page-scenario.js";
 import {patchChildren} from "../patch.js";
 import {
@@ -135,19 +136,17 @@ function renderTierName(tier: BomTierId, lines: readonly BomLine[]): ElementChil
 const editTier = async (tier: BomTierId): Promise<void> =>
   (await import("../pools/pool-dialog.js")).openPoolDialog(tier);
 
-function renderHeading({live: {plan}, bom}: Diagram, architecture: ArchitectureDiagram): HTMLElement {
+function renderHeading({live, bom}: Diagram, architecture: ArchitectureDiagram): HTMLElement {
+  const {plan} = live;
   const {basis} = plan.scenario;
   const methods = {demand: "Calculated", guide: "NKP guide", ...(basis === "larger" && {larger: "Larger of the two"})};
   const sizeBy = createSegmentedControl("Sizing method", methods, basis, (next) => changeScenario({basis: next}));
   const download = async () => {
     const {renderArchitectureSvg} = await import("../../lib/outputs/architecture-svg.js");
-    downloadFile(
-      formatDownloadFileName("architecture", getInputs(plan), "svg"),
-      renderArchitectureSvg(architecture, plan),
-      "image/svg+xml"
-    );
+    const name = formatDownloadFileName("architecture", getInputs(plan), "svg");
+    return {name, content: renderArchitectureSvg(architecture, plan)};
   };
-  const svg = Object.assign(createButton("Download SVG", download), {ariaLabel: "Download SVG: architecture"});
+  const svg = createDownloadButton("Download SVG", download, {name: "Download SVG: architecture", source: live});
   const compare = el(
     "small",
     "",

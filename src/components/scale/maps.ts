@@ -7,8 +7,9 @@ import type {ScaleMapColorMode} from "../../lib/analyses/sweep/map-areas.js";
 import {getErrorMessage} from "../../lib/common/text/parse.js";
 import {getInputs} from "../../lib/model/plan/bom-plan.js";
 import {formatPlansByFleetSizeCsv} from "../../lib/outputs/scale-map.js";
-import {createButton, createSegmentedControl, el} from "../dom.js";
-import {downloadFile, formatDownloadFileName} from "../files.js";
+import {createSegmentedControl, dimElementWhenStale, el} from "../dom.js";
+import {createDownloadButton, type Download} from "../download.js";
+import {formatDownloadFileName} from "../files.js";
 import {changeScenario, waitUntilScenarioSettles} from "../page-scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import {getTodayIsoDate} from "../state/today.js";
@@ -45,7 +46,7 @@ export class ScaleMapController {
   readonly status = el("small", "map-status");
   readonly readout = el("div", "readout");
   readonly modeControl = createSegmentedControl("Color by", modeNames, "count", (mode) => this.#setMode(mode));
-  readonly exportButton = createButton("Export map (CSV)", () => this.#export());
+  readonly exportButton = createDownloadButton("Export map (CSV)", () => this.#export());
 
   readonly #handlers = {
     onPoint: (fleet: ScaleMapFleetSize | undefined) => this.#point(fleet),
@@ -133,14 +134,14 @@ export class ScaleMapController {
 
   /**
    * Shows the calculation's progress. "stale" dims the outdated maps, "waiting" marks them as still being refined, and
-   * "complete" enables the export button.
+   * "complete" lets an export start.
    */
   #showProgress(progress: "stale" | "waiting" | "complete", text?: string): void {
     for (const element of [this.whole.element, this.closeUp.element, this.legend]) {
       element.classList.toggle("stale", progress === "stale");
       element.ariaBusy = progress === "complete" ? null : "true";
     }
-    this.exportButton.disabled = progress !== "complete";
+    dimElementWhenStale(this.exportButton).ariaBusy = progress === "complete" ? null : "true";
     if (text !== undefined) this.status.textContent = text;
   }
 
@@ -164,25 +165,18 @@ export class ScaleMapController {
     changeScenario({...fleet, classes: undefined}, message);
   }
 
-  /** Downloads a CSV file of every plan that was computed for the maps, first calculating any missing costs. */
-  async #export(): Promise<void> {
+  /** Builds a CSV file of every plan that was computed for the maps, first calculating any missing costs. */
+  async #export(): Promise<Download> {
     const {maps, planner} = this.#drawn ?? {};
-    if (!this.#state || !maps || !planner || this.exportButton.ariaBusy) return;
+    if (!this.#state || !maps || !planner) throw new Error("the map is not calculated yet");
     const {plan, currency} = this.#state.live;
-    const label = this.exportButton.textContent;
 
-    Object.assign(this.exportButton, {ariaBusy: "true", textContent: "Pricing plans…"});
-    try {
-      await planner.plan(maps.fleets, {channel: "export", isPriced: true});
-      const summaries = maps.fleets.flatMap((fleet) => planner.lookUp(fleet, true) ?? []);
-      downloadFile(
-        formatDownloadFileName("scale-map", getInputs(plan), "csv"),
-        formatPlansByFleetSizeCsv(summaries, currency),
-        "text/csv"
-      );
-    } catch (error) {
-      this.status.textContent = `Could not export the map: ${getErrorMessage(error)}.`;
-    }
-    Object.assign(this.exportButton, {ariaBusy: null, textContent: label});
+    this.status.textContent = "Pricing plans…";
+    await planner.plan(maps.fleets, {channel: "export", isPriced: true}).finally(() => this.status.replaceChildren());
+    const summaries = maps.fleets.flatMap((fleet) => planner.lookUp(fleet, true) ?? []);
+    return {
+      name: formatDownloadFileName("scale-map", getInputs(plan), "csv"),
+      content: formatPlansByFleetSizeCsv(summaries, currency)
+    };
   }
 }

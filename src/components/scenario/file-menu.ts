@@ -88,7 +88,7 @@ function saveFile(store: ScenarioStore): void {
   const {catalog, value} = store;
   const name = formatDownloadFileName("scenario", completeScenario(value, catalog), "json");
   const input = withExplicitStartDate(value, catalog, getTodayIsoDate());
-  downloadFile(name, formatScenarioFile(pickNonDefaultFields(input, catalog)), "application/json");
+  downloadFile(name, formatScenarioFile(pickNonDefaultFields(input, catalog)));
   store.notify(`Saved as ${name}.`);
 }
 

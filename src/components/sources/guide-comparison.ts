@@ -16,9 +16,10 @@ import {formatCount, formatNumber} from "../../lib/common/text/format.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {formatScalingGuideComparisonCsv} from "../../lib/outputs/guide-comparison.js";
-import {createButton, dimElementWhenStale, type ElementChild, el} from "../dom.js";
+import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
+import {createDownloadButton, type Download} from "../download.js";
 import {registerDisplayedPlan} from "../explain.js";
-import {downloadFile, formatDownloadFileName} from "../files.js";
+import {formatDownloadFileName} from "../files.js";
 import {createScenarioChangeButton} from "../page-scenario.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
@@ -58,14 +59,14 @@ export function renderScalingGuideComparison(
     el(
       "p",
       "",
-      createButton("Export comparison (CSV)", () => downloadComparison(comparison))
+      createDownloadButton("Export comparison (CSV)", () => buildComparisonFile(comparison), {source: live})
     )
   );
 }
 
-function downloadComparison(comparison: ScalingGuideComparison): void {
+function buildComparisonFile(comparison: ScalingGuideComparison): Download {
   const name = formatDownloadFileName("guide-comparison", comparison.calculated.plan.scenario, "csv");
-  downloadFile(name, formatScalingGuideComparisonCsv(comparison), "text/csv");
+  return {name, content: formatScalingGuideComparisonCsv(comparison)};
 }
 
 function keyFigures(comparison: ScalingGuideComparison, live: PlanRenderContext, forecasts: Forecasts): HTMLElement {

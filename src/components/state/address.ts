@@ -9,8 +9,8 @@ function read(): Address {
   if (last?.search === search && last.hash === hash) return last;
 
   // A jump to an anchor replaces the fragment, but not the plan.
-  const {query, anchor} = parseAddress(location);
-  last = {search, hash, anchor, query: query ?? (last?.search === search ? last.query : undefined)};
+  const {query, ...parsed} = parseAddress(location);
+  last = {...parsed, search, hash, query: query ?? (last?.search === search ? last.query : undefined)};
   return last;
 }
 
@@ -21,9 +21,11 @@ export const readQuery = (): string => read().query ?? "";
 export const readAnchor = (): string => read().anchor;
 
 export function listAddressProblems(): string[] {
-  return read().query === undefined
-    ? ['This link is incomplete, so the example plan is shown. Copy the whole link, including the part after "#"']
-    : [];
+  const {query, isTooLarge} = read();
+  if (query !== undefined) return [];
+  return isTooLarge
+    ? ["This link has too many settings to be a plan, so the example plan is shown"]
+    : ['This link is incomplete, so the example plan is shown. Copy the whole link, including the part after "#"'];
 }
 
 export function replaceQuery(query: string): void {

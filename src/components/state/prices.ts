@@ -4,9 +4,8 @@ import {withPriceBooks} from "../../lib/inputs/catalog/catalog-prices.js";
 import type {PriceBook, PriceBookId} from "../../lib/inputs/catalog/price-books.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
-import {applyOverrides} from "../../lib/inputs/scenario/overrides/apply.js";
 import {resolvePriceBookIds} from "../../lib/inputs/scenario/scenario.js";
-import {withDate} from "../../lib/model/fleet/calendar.js";
+import {prepareScenario} from "../../lib/model/plan/prepare.js";
 import {builtInPriceBookFiles} from "../price-files.js";
 import {memoizeAsync} from "./memoize-async.js";
 import {readSavedPriceBook} from "./storage.js";
@@ -32,7 +31,7 @@ export async function loadCatalogWithPrices(tables: Catalog, input: ScenarioInpu
     text && (input.ownBook ?? ""),
     text
   );
-  return withDate(applyOverrides(priced, input), input, getTodayIsoDate());
+  return prepareScenario(input, priced, getTodayIsoDate()).catalog;
 }
 
 const loadPricedCatalog = memoizeAsync(

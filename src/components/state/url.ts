@@ -12,6 +12,7 @@ import {
   parseScenarioQuery
 } from "../../lib/inputs/scenario/link.js";
 import {withExplicitStartDate} from "../../lib/model/fleet/projection.js";
+import {resolveFleetSize} from "../../lib/model/plan/prepare.js";
 import {listAddressProblems, readAnchor, readQuery, replaceQuery} from "./address.js";
 import type {ScenarioStore} from "./store.js";
 import {getTodayIsoDate} from "./today.js";
@@ -27,7 +28,11 @@ export interface ParsedScenarioUrl extends ParsedScenarioQuery {
 export function readScenarioFromUrl(catalog: Catalog, fallback: ScenarioInput): ParsedScenarioUrl {
   if (!readQuery()) return {input: fallback, problems: listAddressProblems(), baseline: fallback};
 
-  const parsed = readScenario(catalog);
+  const link = readScenario(catalog);
+  // In an earlier release's link, milestones did not set the fleet size.
+  const parsed = link.earlierRelease
+    ? link
+    : {...link, input: resolveFleetSize(link.input, catalog, getTodayIsoDate())};
   const query = new URLSearchParams(readQuery()).get(BASELINE_PARAMETER);
   if (!query) return {...parsed, baseline: parsed.input};
 

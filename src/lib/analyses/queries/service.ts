@@ -5,9 +5,8 @@ import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
 import {withPriceBooks} from "../../inputs/catalog/catalog-prices.js";
 import type {PriceBook, PriceBookId} from "../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
-import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
 import {completeScenario, resolvePriceBookIds} from "../../inputs/scenario/scenario.js";
-import {withDate} from "../../model/fleet/calendar.js";
+import {prepareScenario} from "../../model/plan/prepare.js";
 import {type ProgressListener, runStepsAsync} from "../designs/steps.js";
 import {forecastGrowth} from "../growth/forecast.js";
 import type {Context, PlannerQueryInputs} from "./context.js";
@@ -75,6 +74,6 @@ function createCatalogCache({catalog, book}: CatalogLoaders): (setting: PlannerQ
     const pending = cache.get(key) ?? load(setting);
     cache.set(key, pending);
     pending.catch(() => cache.delete(key)); // The next query retries a failed load.
-    return pending.then((priced) => withDate(applyOverrides(priced, setting.input), setting.input, setting.today));
+    return pending.then((priced) => prepareScenario(setting.input, priced, setting.today).catalog);
   };
 }

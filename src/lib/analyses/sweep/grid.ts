@@ -5,6 +5,7 @@ import {parseLocalizedNumber} from "../../common/text/numbers.js";
 import {splitCommaSeparatedList, throwInvalidValue, unwrapParseResult} from "../../common/text/parse.js";
 import type {FieldDefinition, NumberField} from "../../inputs/scenario/field-kinds.js";
 import {type FieldKey, type ScenarioInput, scenarioFields, toFlagName} from "../../inputs/scenario/fields.js";
+import {mergeSettings} from "../../inputs/scenario/machine-ratio.js";
 import {createEqualRegions, parseFieldText, validateFieldValue} from "../../inputs/scenario/parse.js";
 
 export const MAX_SWEEP_SCENARIOS = 1_000_000;
@@ -36,7 +37,7 @@ export function findTooManyScenariosError(grid: Pick<SweepGrid, "axes">): string
 
 /** Returns the scenario at a zero-based index in a sweep grid. */
 export function getSweepScenario({axes, fixed}: SweepGrid, index: number): ScenarioInput {
-  return {...fixed, ...Object.fromEntries(getSweepCoordinates(axes, index).map(({key, value}) => [key, value]))};
+  return mergeSettings(fixed, Object.fromEntries(getSweepCoordinates(axes, index).map(({key, value}) => [key, value])));
 }
 
 /** The value of one swept setting in one scenario, such as 200 in `--clusters 100,200,300`. */

@@ -25,6 +25,7 @@ import {
 } from "../../inputs/scenario/scenario.js";
 import {getInputs, planBom} from "../../model/plan/bom-plan.js";
 import type {Plan} from "../../model/plan/plan.js";
+import {prepareScenario} from "../../model/plan/prepare.js";
 import {listNotices} from "../../notices/plan-notices.js";
 import {
   countSweepScenarios,
@@ -40,14 +41,16 @@ export interface SweepRunInputs {
   readonly shard: SweepShard;
   readonly catalog: Catalog;
   readonly books: PriceBooksById;
+  /** The ISO date from which growth counts. */
+  readonly today: string;
 }
 
 /**
  * Lazily plans each scenario of a shard and yields its row. An invalid combination, such as fewer machines than
  * clusters, yields a row with an `error` and no results, so that it does not abort the sweep.
  */
-function* generateRows({grid, shard, catalog, books}: SweepRunInputs): Generator<SweepRow> {
-  const planScenario = createSweepPlanner(catalog, books);
+function* generateRows({grid, shard, catalog, books, today}: SweepRunInputs): Generator<SweepRow> {
+  const planScenario = createSweepPlanner(catalog, books, today);
   const common = Object.fromEntries(
     listFixedSweepFields(grid).map((key) => [toColumnName(key), getInputCell(key, grid.fixed)])
   );
@@ -186,7 +189,8 @@ export type PriceBooksById = ReadonlyMap<PriceBookId, PriceBook>;
  */
 export function createSweepPlanner(
   {prices: _, ...unpricedCatalog}: Catalog,
-  books: PriceBooksById
+  books: PriceBooksById,
+  today: string
 ): (input: ScenarioInput) => Plan {
   const getBook = (id: PriceBookId): PriceBook => {
     const book = books.get(id);
@@ -195,7 +199,10 @@ export function createSweepPlanner(
   };
   const getCatalog = memoize((...ids: PriceBookId[]) => withPriceBooks(unpricedCatalog, ids.map(getBook)));
 
-  return (input) => planBom(input, getCatalog(...resolvePriceBookIds(input)));
+  return (settings) => {
+    const {input, catalog} = prepareScenario(settings, getCatalog(...resolvePriceBookIds(settings)), today);
+    return planBom(input, catalog);
+  };
 }
 
 /** One of the contiguous slices into which a sweep is split, such as 2 (`index`) of 4 (`of`). `index` starts at 1. */

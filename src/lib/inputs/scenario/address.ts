@@ -8,10 +8,14 @@ import {computeFnv1aHash} from "../../common/text/parse.js";
 /** This leaves 500 of 2,000 characters for the site's origin and path. */
 const MAX_QUERY_LENGTH = 1_500;
 const MAX_INFLATED_BYTES = 4_000_000;
+/** A link has at most one parameter per setting, and a few for its page. So do the links that it contains. */
+const MAX_PARAMETERS = 5_000;
 
 export interface Address {
   /** The whole query with its "?", or "". It is `undefined` if its compressed form is missing or damaged. */
   readonly query: string | undefined;
+  /** Whether the query was refused, because it has more parameters than any plan. */
+  readonly isTooLarge?: boolean;
   /** The section with its "#", or "". */
   readonly anchor: string;
 }
@@ -29,11 +33,14 @@ export function formatAddress(query: string, anchor = ""): string {
 export function parseAddress({search, hash}: {readonly search: string; readonly hash: string}): Address {
   const [, data = "", section = hash.slice(1)] = /^#state=([\w-]*)[&#]?(.*)/.exec(hash) ?? [];
   const anchor = section && `#${section}`;
-  const [, checksum, added] = /^(\?state=\w*)(.*)/.exec(search) ?? [];
-  if (!checksum) return {query: search, anchor};
+  const [, before = "", checksum, after = ""] = /^\?((?:[^&]*&)*?)(state=\w*)(.*)/.exec(search) ?? [];
+  const compressed = checksum && inflate(data);
+  if (checksum && formatChecksum(compressed ?? "") !== `?${checksum}`) return {query: undefined, anchor};
 
-  const query = inflate(data);
-  return {query: formatChecksum(query) === checksum ? query + added : undefined, anchor};
+  // Mail and chat programs add parameters of their own, on either side.
+  const query = compressed ? compressed + (before && `&${before.slice(0, -1)}`) + after : search;
+  const isTooLarge = query.split(/&|%26/, MAX_PARAMETERS + 1).length > MAX_PARAMETERS;
+  return isTooLarge ? {query: undefined, anchor, isTooLarge} : {query, anchor};
 }
 
 function inflate(data: string): string {

@@ -99,6 +99,13 @@ export const scenarioFields = {
     Total number of workload clusters in the fleet.`,
   machines: defineField("Fleet", "Machines", defineIntegerConstraints(1, 2_000_000, "machines"), "derived")`
     Total number of workload cluster nodes (control plane and workers), at least one per cluster. The default is 20 per cluster.`,
+  machinesPerCluster: defineField(
+    "Fleet",
+    "Machines per cluster",
+    defineDecimalConstraints(1, 2_000_000, "machines"),
+    "auto"
+  )`
+    Average nodes per workload cluster, as an alternative to the machine count. The machine count then follows the cluster count, also in a sweep.`,
   to: defineField("Fleet", "Target clusters", defineIntegerConstraints(1, 50_000, "clusters"), "none")`
     Number of workload clusters that the fleet will grow to. The plan then includes a monthly forecast and an action plan.`,
   growthPercent: defineField("Fleet", "Annual growth", defineDecimalConstraints(-99, 1_000, "%"), "auto")`

@@ -10,9 +10,10 @@ import {
   unwrapParseResult,
   withErrorPrefix
 } from "../../common/text/parse.js";
+import {suggestClosestName} from "../../common/text/suggest.js";
 import type {Catalog} from "../catalog/tables.js";
 import type {EarlierReleaseResults} from "./earlier-release.js";
-import {type FieldKey, type ScenarioInput, scenarioFields} from "./fields.js";
+import {type FieldKey, fieldKeys, type ScenarioInput, scenarioFields} from "./fields.js";
 import {findGrowthFieldKey} from "./growth-fields.js";
 import {
   applyLegacyDefaults,
@@ -34,6 +35,7 @@ import {
   omitFieldsAtDerivedDefaults,
   resolvePriceBookId
 } from "./scenario.js";
+import {expandShortForms, implyGrowthMode, settingAliases} from "./short-forms.js";
 
 export const scenarioSchemaId = "headroom.scenario/2";
 const planSchemaId = "headroom.plan/2";
@@ -67,7 +69,7 @@ export function parseScenarioFile(text: string, catalog?: Catalog): ScenarioWith
   if (schema === firstScenarioId) return interpretAsVersion(input, 1);
   if (schema && version === undefined && catalog)
     return {...applyVersion3DefaultsAndOfferVersion2(input, catalog), earlierRelease: {}};
-  if (version === undefined) return attachAlternativeInterpretations(input);
+  if (version === undefined) return attachAlternativeInterpretations(schema ? input : implyGrowthMode(input));
   return interpretAsVersion(input, checkVersion(version));
 }
 
@@ -114,14 +116,14 @@ function extractPlanResults({cost}: Readonly<Record<string, unknown>>): EarlierR
 }
 
 /**
- * Validates an object as a scenario and returns its normalized fields.
+ * Validates an object as a scenario and returns its normalized fields. It accepts short forms, such as `regions: 2`.
  *
  * @param catalog If given, the IDs and values of overrides are checked too.
  * @throws Error that names the first invalid or unknown field
  */
 export function validateScenario(object: Readonly<Record<string, unknown>>, catalog?: Catalog): ScenarioInput {
-  const entries = Object.entries(object).map(([key, value]) => {
-    if (!Object.hasOwn(scenarioFields, key)) throw new Error(`${JSON.stringify(key)} is not a valid scenario field`);
+  const entries = Object.entries(expandShortForms(object)).map(([key, value]) => {
+    if (!Object.hasOwn(scenarioFields, key)) throw new Error(describeUnknownField(key));
     return [
       key,
       withErrorPrefix(key, () => unwrapParseResult(parseFieldFromJson(scenarioFields[key as FieldKey], value)))
@@ -134,6 +136,11 @@ export function validateScenario(object: Readonly<Record<string, unknown>>, cata
   const overrideProblem = catalog && findOverrideProblem(input, catalog);
   if (overrideProblem) throw new Error(`${overrideProblem.field}: ${overrideProblem.message}`);
   return input;
+}
+
+function describeUnknownField(key: string): string {
+  const closest = suggestClosestName(key, [...fieldKeys, ...settingAliases.keys()]);
+  return `${JSON.stringify(key)} is not a valid scenario field${closest ? `. Did you mean ${closest}?` : ""}`;
 }
 
 export const growthSettingsFileSchemaId = "headroom.growth-input/1";

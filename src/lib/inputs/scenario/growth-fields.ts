@@ -94,7 +94,7 @@ export const growthFields = {
     defineChoiceConstraints(["first-order", "today"], {"first-order": "The first order", today: "Today's fleet"}),
     "today"
   )`
-    The hardware that the BOM shows: the first order, which covers growth through the first purchase period, or only what today's fleet requires. Orders and the TCO are the same with either. New plans on the site use the first order.`,
+    The hardware that the BOM shows: the first order, which covers growth through the first purchase period, or only what today's fleet requires. New plans on the site use the first order.`,
   fiscalYearStart: defineField(
     "Growth",
     "Fiscal year start",

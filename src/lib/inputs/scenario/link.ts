@@ -8,7 +8,8 @@ import {
   formatNumber,
   formatQuantity,
   formatUpToTenDecimals,
-  formatUsd
+  formatUsd,
+  truncateErrorMessageList
 } from "../../common/text/format.js";
 import {joinCommaSeparatedList, quoteForMessage} from "../../common/text/parse.js";
 import {priceBookLabels} from "../catalog/price-books.js";
@@ -51,6 +52,7 @@ import {
   pickNonDefaultFields,
   resolvePriceBookId
 } from "./scenario.js";
+import {expandManagedService, findSettingKey} from "./short-forms.js";
 
 /** A scenario that was read from a share link or file. */
 export interface ScenarioWithAlternatives {
@@ -158,7 +160,12 @@ export function parseScenarioQuery(query: string, catalog: Catalog): ParsedScena
  */
 function parseFields(query: string, catalog: Catalog): ParsedScenarioQuery {
   const parameters = listQueryParameters(query).filter(([name]) => !isPageParameter(name) && name !== "v");
-  const {input, problems} = parseQueryParameters(parameters, "a scenario", findFieldKey, parseParameter);
+  const {input, problems} = parseQueryParameters(
+    withManagedService(parameters),
+    "a scenario",
+    findSettingKey,
+    parseParameter
+  );
 
   const version = new URLSearchParams(query).get("v");
   const isKnownVersion =
@@ -176,6 +183,18 @@ function parseFields(query: string, catalog: Catalog): ParsedScenarioQuery {
     ...applyVersion3DefaultsAndOfferVersion2(resolved.input, catalog),
     ...(version === null && {earlierRelease: {}})
   };
+}
+
+/** Replaces a parameter such as "provider=eks" with those that it implies, unless the link has them. */
+function withManagedService(parameters: readonly [name: string, text: string][]): [name: string, text: string][] {
+  const given = new Set(parameters.map(([name]) => findSettingKey(name)));
+  return parameters.flatMap(([name, text]): [string, string][] =>
+    name === "provider"
+      ? Object.entries(expandManagedService({provider: text})).flatMap(([key, value]): [string, string][] =>
+          key === name || !given.has(key as FieldKey) ? [[key, String(value)]] : []
+        )
+      : [[name, text]]
+  );
 }
 
 /** Applies the defaults of the version that wrote a link or file, and records whether that version is an earlier one. */
@@ -335,7 +354,7 @@ export function parseQueryParameters<Key extends string>(
     if ("problem" in checked) return `${prefix}${key} ${checked.problem}. Using ${value ?? "the default"} instead`;
     return checked.warning ? `${prefix}${key} ${checked.warning}` : [];
   });
-  return {input, problems};
+  return {input, problems: [...truncateErrorMessageList(problems)]};
 }
 
 /** Returns the page-specific parameters of a query unchanged, such as "w.nodes=500", or "" if there are none. */

@@ -15,6 +15,7 @@ import {
   type ScenarioInput,
   scenarioFields
 } from "./fields.js";
+import {countMachines, expandMachineRatio} from "./machine-ratio.js";
 import {sumClustersAndMachinesInProfiles} from "./parse.js";
 import {indexProfileGrowth} from "./profile-growth.js";
 import {coversRegions, expandRegionShorthands, findRegionSettingProblem} from "./region-counts.js";
@@ -43,7 +44,7 @@ export function completeScenario(input: ScenarioInput, catalog: Catalog): Scenar
 const completed = new WeakSet<ScenarioInput>();
 
 function fillScenario(original: ScenarioInput, catalog: Catalog): Scenario {
-  const input = normalizeRegionProviders(withoutUnknownReferences(expandRegionShorthands(original)));
+  const input = normalizeRegionProviders(withoutUnknownReferences(expandShorthands(original)));
   const complete = Object.assign(fillDefaults(input), resolveDerivedChoices(input));
   if (complete.purchaseMonths === "auto") complete.purchaseMonths = getDefaultPurchaseMonths(complete.priceBook);
   if (input.classes?.length) return {...complete, ...sumClustersAndMachinesInProfiles(input.classes)} as Scenario;
@@ -52,6 +53,12 @@ function fillScenario(original: ScenarioInput, catalog: Catalog): Scenario {
   const machines = Math.max(clusters, input.machines ?? getDefaultMachineCount(clusters, catalog));
   const controlPlaneMachines = input.controlPlaneMachines ?? getDefaultControlPlaneMachines(input);
   return Object.assign(complete, {clusters, machines, controlPlaneMachines}) as Scenario;
+}
+
+/** Replaces the settings that stand for others: counts per region, the global region and the machines per cluster. */
+export function expandShorthands(input: ScenarioInput): ScenarioInput {
+  const expanded = expandRegionShorthands(input);
+  return expandMachineRatio(expanded, expanded.clusters ?? getDefaultClusterCount(expanded));
 }
 
 /**
@@ -162,6 +169,13 @@ export function findConflictBetweenScenarioFields(input: ScenarioInput): FieldVa
   const hasTooFewMachines = !classes.length && machines !== undefined && machines < clusters;
   if (hasTooFewMachines)
     return {field: "machines", message: `must be at least the number of clusters (${clusters}), got ${machines}`};
+
+  const {machinesPerCluster: ratio = "auto"} = input;
+  if (ratio !== "auto" && (classes.length || (machines !== undefined && machines !== countMachines(clusters, ratio))))
+    return {
+      field: "machinesPerCluster",
+      message: `cannot be combined with ${classes.length ? "cluster profiles" : `a machine count of ${machines}`}`
+    };
 
   return (
     (classes.length ? findProfileTotalProblem(input) : undefined) ??
@@ -289,7 +303,7 @@ const uniformFleetFields = ["clusters", "machines", "controlPlaneMachines", "mac
 
 /** Removes settings that have no effect, because other fields override them or they refer to unknown regions. */
 export function omitFieldsWithNoEffect(input: ScenarioInput): ScenarioInput {
-  return withoutUnknownReferences(expandRegionShorthands(omitFieldsSupersededByOthers(input)));
+  return withoutUnknownReferences(expandShorthands(omitFieldsSupersededByOthers(input)));
 }
 
 function withoutUnknownReferences(input: ScenarioInput): ScenarioInput {

@@ -59,6 +59,7 @@ const fleetSettingKeys = [
   "maxBlastRadius",
   "budget",
   "regions",
+  "machinesPerCluster",
   "regionClusters",
   "regionMachines",
   "globalRegion",

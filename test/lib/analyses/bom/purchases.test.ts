@@ -61,12 +61,12 @@ describe.each<[string, ScenarioInput]>([
     expect(sum(getOrder(forecast, 0), ({kind, quantity}) => (kind === "license" ? quantity : 0))).toBe(cores);
   });
 
-  test("are all in the request for quote, with the schedule's dates and without prices", () => {
+  test("are in the request for quote, apart from unpriced workload licenses, with the schedule's dates and without prices", () => {
     const {orderBy, neededBy} = getOrder(forecast, 0).find(({kind}) => kind === "server") ?? {};
-    for (const {specification, region, quantity, unit} of purchases)
+    for (const {kind, specification, region, quantity, unit, unitPrice} of purchases)
       expect(
         quote.filter((row) => row.specification?.startsWith(specification) && (row.place ?? "") === region)
-      ).toMatchObject([{quantity, unit}]);
+      ).toMatchObject(kind === "workload-license" && unitPrice === undefined ? [] : [{quantity, unit}]);
     for (const row of quote) expect(row).toMatchObject({orderBy, neededBy});
     expect(JSON.stringify(quote)).not.toMatch(/\$|free|not priced|for growth|upfront|unitPrice/i);
   });
@@ -165,10 +165,32 @@ describe("the request for quote", () => {
   test.each([
     ["nutanix", "Prism Central", /Nutanix Cloud Infrastructure/],
     ["vsphere", "vCenter", /VMware vSphere/]
-  ] as const)("names the hypervisor and the VM manager on %s", (provider, manager, hypervisor) => {
-    const {quote} = buildPurchases({...nkp, provider});
+  ] as const)("names the hypervisor on %s, and the VM manager if it was added", (provider, manager, hypervisor) => {
+    const {quote} = buildPurchases({...nkp, provider, includeVmManagers: true});
 
+    expect(buildPurchases({...nkp, provider}).quote.map(({item}) => item)).not.toContain(manager);
     expect(quote.find(({item}) => item === "Hypervisor license")?.specification).toMatch(hypervisor);
     expect(quote.filter(({item}) => item === manager).map(({place}) => place)).toEqual(["region-1", "region-2"]);
+  });
+
+  test("lists the workload cluster licenses once they have a price", () => {
+    const listLicenses = (input: ScenarioInput) =>
+      buildPurchases(input).quote.filter(({item}) => item.endsWith("workload clusters"));
+
+    expect(listLicenses(nkp)).toEqual([]);
+    expect(listLicenses({...nkp, licences: {fleetVcpu: 100}})).toHaveLength(1);
+  });
+
+  test("specifies disks for the end of the forecast", () => {
+    const input: ScenarioInput = {clusters: 200, provider: "vsphere", hosts: "new", growthPercent: 60};
+    const {quote, forecast} = buildPurchases(input);
+    const [first, last] = [0, -1].map((index) =>
+      forecast.periods.at(index)?.plan.bill.find(({hostsEtcd}) => hostsEtcd)
+    );
+
+    expect(last?.iops).toBeGreaterThan(first?.iops ?? Infinity);
+    expect(quote.find(({item}) => item === "Server")?.specification).toContain(
+      `${last?.iops?.toLocaleString("en-US")} `
+    );
   });
 });

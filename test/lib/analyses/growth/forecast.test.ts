@@ -140,9 +140,13 @@ describe("growth forecast", () => {
       catalog,
       TODAY
     );
-    // Two are full at 1,200 clusters (month 2), a third is needed at 1,300 (month 3), and three are full at 1,800
-    // (month 8). The period that starts in month 2 includes month 3.
-    expect(scaleOuts).toMatchObject([{month: 2, date: "2027-02-01", region: "a", from: 1, to: 2, clusters: 3}]);
+    // Two are full at 1,200 clusters (month 2). That period reaches 1,400 clusters, which is 700 in each region, so
+    // both need a second one. Four are enough for the 1,800 clusters of month 8.
+    const added = {month: 2, date: "2027-02-01", from: 1, to: 2, clusters: 4};
+    expect(scaleOuts).toMatchObject([
+      {...added, region: "a"},
+      {...added, region: "b"}
+    ]);
   });
 
   test("accumulates spending to the cent for the low, planned and high estimates", () => {

@@ -2,6 +2,7 @@ import {describe, expect, test} from "vitest";
 import {forecastRemainingCapacity} from "../../../../src/lib/analyses/growth/capacity-table.js";
 import {buildExportedGrowthForecast} from "../../../../src/lib/analyses/growth/exported-forecast.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
+import {getBomRunway} from "../../../../src/lib/analyses/growth/runway.js";
 import type {PlannerQueryInputs} from "../../../../src/lib/analyses/queries/context.js";
 import {createPlannerQueryService} from "../../../../src/lib/analyses/queries/service.js";
 import {simulateScenario} from "../../../../src/lib/analyses/queries/simulation.js";
@@ -89,7 +90,8 @@ describe("the Web Worker's query service", () => {
     const answer = await createService().answer({...setting, input, name: "details"});
     const forecast = await createService().answer({...setting, input, name: "forecast"});
     const {scenario} = plan(input, priced);
-    const capacity = forecastRemainingCapacity(forecastGrowth(scenario, priced, today));
+    const ahead = forecastGrowth(scenario, priced, today);
+    const capacity = forecastRemainingCapacity(ahead, getBomRunway(ahead));
     const {actions} = buildExportedGrowthForecast(scenario, priced, today) ?? {};
     const {enough, months, shortages} = forecast;
     expect([{rows: capacity.rows, enough, months, shortages}, forecast.actions]).toEqual([capacity, actions]);

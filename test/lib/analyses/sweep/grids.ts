@@ -32,5 +32,5 @@ export function buildTestGrid(axes: AxisTexts, fixed: ScenarioInput = {}): Sweep
 
 /** Returns the complete output of a sweep, using the built-in catalog and price books. */
 export function renderSweep(grid: SweepGrid, format: SweepFormat, shard: SweepShard = UNSHARDED_SWEEP): string {
-  return [...streamSweepOutput({grid, shard, catalog, books}, format).lines].join("");
+  return [...streamSweepOutput({grid, shard, catalog, books, today: "2026-11-22"}, format).lines].join("");
 }

@@ -11,7 +11,7 @@ import {
 import {computeFullMapAxes, computeZoomedMapAxes} from "../../../../src/lib/analyses/sweep/map-axes.js";
 import {findMapCell, getFleetSizeAtGridPoint} from "../../../../src/lib/analyses/sweep/map-grid.js";
 import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
-import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {planBom} from "../../../../src/lib/model/plan/bom-plan.js";
 import {pricedCatalog} from "../../../support/library.js";
 
 const catalog = await pricedCatalog("onprem");
@@ -82,7 +82,7 @@ describe("the plan summary for a map cell", () => {
   });
 
   test("reports the purchased hardware and its cost in the display currency", () => {
-    const {provisioned, cost} = plan(initialExampleScenario, catalog);
+    const {provisioned, cost} = planBom(initialExampleScenario, catalog);
     const [summary] = planFleetSizesForScaleMap({...initialExampleScenario, currency: {EUR: 0.5}}, [xl], catalog, true);
     expect(summary?.bom).toMatchObject({
       vcpu: provisioned?.totals.vcpu.plan,

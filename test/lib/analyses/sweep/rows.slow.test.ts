@@ -115,7 +115,7 @@ describe("sweep output", () => {
       {priceBook: "onprem,aws", clusters: "50,800", managedControlPlane: "true,false", architecture: "x86,arm"},
       {ownCosts: {staff: 1_000}}
     );
-    const planScenario = createSweepPlanner(catalog, books);
+    const planScenario = createSweepPlanner(catalog, books, "2026-11-22");
     for (let rowIndex = 0; rowIndex < countSweepScenarios(grid); rowIndex++) {
       const input = getSweepScenario(grid, rowIndex);
       const prices = books.get(resolvePriceBookId(input));
@@ -124,7 +124,9 @@ describe("sweep output", () => {
   });
 
   test("fails if the scenario's price book is not loaded", () => {
-    expect(() => createSweepPlanner(catalog, new Map())({})).toThrowError("price book onprem is not loaded");
+    expect(() => createSweepPlanner(catalog, new Map(), "2026-11-22")({})).toThrowError(
+      "price book onprem is not loaded"
+    );
   });
 
   test("is identical to the concatenated output of its shards", () => {

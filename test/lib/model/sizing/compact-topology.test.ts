@@ -112,7 +112,7 @@ describe("a scenario that cannot use a compact (workerless) management cluster",
   });
 
   test("gets worker nodes in a sweep even if the previous scenario was compact", async () => {
-    const planSweep = createSweepPlanner(catalog, new Map([["aws", await priceBook("aws")]]));
+    const planSweep = createSweepPlanner(catalog, new Map([["aws", await priceBook("aws")]]), "2026-11-22");
     const countLines = (managedControlPlane: boolean) =>
       planSweep({...startup, ...compact, provider: "aws", managedControlPlane}).bill.length;
     expect([countLines(false), countLines(true)]).toEqual([1, 2]);

@@ -27,7 +27,7 @@ const editedWith: Partial<Record<FieldKey, FieldKey>> = {
   regionClusters: "regions",
   regionProviders: "regions"
 };
-const editedElsewhere: readonly string[] = ["clusters", "machines", ...ownedHardwareKeys];
+const editedElsewhere: readonly string[] = ["clusters", "machines", "machinesPerCluster", ...ownedHardwareKeys];
 
 /** The settings that have a control of their own in the drawer. */
 export const drawerSettingKeys: readonly FieldKey[] = fieldKeys.filter(

@@ -1,0 +1,29 @@
+// Keeps a fleet's machines per cluster when its cluster count changes.
+
+import {type ScenarioInput, scenarioFields} from "./fields.js";
+
+/** Returns the machines of a fleet with some machines per cluster. */
+export const countMachines = (clusters: number, perCluster: number): number =>
+  Math.min(scenarioFields.machines.max, Math.round(clusters * perCluster));
+
+/** Returns a scenario without `machinesPerCluster`. An explicit machine count or cluster profiles override the ratio. */
+export function expandMachineRatio(input: ScenarioInput, clusters: number): ScenarioInput {
+  if (input.machinesPerCluster === undefined) return input;
+  const {machinesPerCluster, ...rest} = input;
+  if (machinesPerCluster === "auto" || input.machines !== undefined || input.classes?.length) return rest;
+  return {...rest, machines: countMachines(clusters, machinesPerCluster)};
+}
+
+/** Returns a scenario whose machines follow its clusters. It is unchanged unless it states both counts. */
+export function lockMachineRatio(input: ScenarioInput): ScenarioInput {
+  const {machines, ...rest} = input;
+  if (machines === undefined || input.clusters === undefined || input.classes?.length) return input;
+  return {...rest, machinesPerCluster: machines / input.clusters};
+}
+
+/** Applies changes to a scenario. A machine count replaces a ratio, and a ratio replaces a count. */
+export function mergeSettings(base: ScenarioInput, changes: ScenarioInput): ScenarioInput {
+  const {machines, machinesPerCluster, ...rest} = base;
+  const isReplaced = changes.machines !== undefined || typeof changes.machinesPerCluster === "number";
+  return {...(isReplaced ? rest : base), ...changes};
+}
