@@ -130,7 +130,9 @@ function formatPlanOutput(
     if (format === "network") return formatNetworkCsv(plans, catalog);
 
     const {fioOptions} = files.loadHealthCheckTables();
-    return formatStorageCsv(plans, catalog, {describeTest: (dated) => describeDiskAcceptanceTest(dated, fioOptions)});
+    return formatStorageCsv(plans, catalog, {
+      describeTest: (dated, line) => describeDiskAcceptanceTest(dated, fioOptions, line)
+    });
   }
   const forecast = forecastGrowthWithP90Budget(input, catalog, today);
   if (format === "order")

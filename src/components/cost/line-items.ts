@@ -40,7 +40,7 @@ export function renderCostLineItemTable({plan, catalog, currency}: PlanRenderCon
     const {line, path, month} = group;
     const cells = buildTableRow(columns, {line, merged: group, month: month.plan});
     return {
-      Component: formatComponentName(line, group.count),
+      Component: formatComponentName(line, group.managementClusters),
       Region: cells.Region,
       Item: formatItemName(String(cells.Item), line, catalog),
       Quantity: cells.Quantity,

@@ -2,6 +2,7 @@
 
 import type {UserDisk} from "../../lib/analyses/bom/disk-verdict.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import type {PlanBomLine} from "../../lib/model/base/bill.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import type * as CsvFormats from "../../lib/outputs/storage-network.js";
 import {describeDiskAcceptanceTest} from "../../operations/health-check/disk-acceptance.js";
@@ -14,7 +15,7 @@ export function createStorageExportButton(
   {fioOptions}: HealthCheckDefinitions,
   userDisk: UserDisk | undefined
 ): HTMLElement {
-  const describeTest = (plan: Plan) => describeDiskAcceptanceTest(plan, fioOptions);
+  const describeTest = (plan: Plan, line: PlanBomLine) => describeDiskAcceptanceTest(plan, fioOptions, line);
   return createExportButton("storage", (formats, plans, catalog) =>
     formats.formatStorageCsv(plans, catalog, {describeTest, userDisk})
   );

@@ -6,13 +6,14 @@ import {listStorageRows, type StorageRow, storageClassNames} from "../../lib/ana
 import {memoize} from "../../lib/common/engine/memoize.js";
 import {formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatDecimal, formatNumber} from "../../lib/common/text/format.js";
+import {roundUpQuantity} from "../../lib/model/cost/disk-size.js";
 import {el} from "../dom.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
 const getStorageRows = memoize(listStorageRows);
 
-const formatTenths = (value: number) => formatDecimal(value, 0, 1);
+const formatOrderedTB = (value: number) => formatDecimal(roundUpQuantity(value), 0, 1);
 const formatMaxMs = (ms: number) => `≤ ${formatNumber(ms)} ms`;
 
 /** Formats an estimated rate as a whole number or, below 10, with two significant digits. */
@@ -45,7 +46,7 @@ function buildStorageCells(row: StorageRow): Record<string, HTMLElement | string
     "Storage class": storageClassNames[row.storageClass],
     "Volume type": row.volumeType,
     Disks: cell("disks"),
-    Capacity: isBucket ? cell("objectTB", "TB", formatTenths) : cell("diskGiB", "GiB"),
+    Capacity: isBucket ? cell("objectTB", "TB", formatOrderedTB) : cell("diskGiB", "GiB"),
     "Read IOPS": isBucket ? cell("getsPerSecond", "GET/s") : cell("readIops"),
     "Write IOPS": isBucket ? cell("putsPerSecond", "PUT/s") : cell("writeIops"),
     "Block size": isBucket ? cell("blockKB", "MB", (kB) => formatRate(kB / 1_000)) : cell("blockKB", "kB"),

@@ -16,6 +16,8 @@ import {listVolumeRows, storageClassNames, type VolumeRow} from "../analyses/bom
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {type Currency, getDisplayCurrency} from "../common/text/currency.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
+import type {PlanBomLine} from "../model/base/bill.js";
+import {roundUpQuantity} from "../model/cost/disk-size.js";
 import {getTodaysTier} from "../model/plan/bom-plan.js";
 import type {Plan} from "../model/plan/plan.js";
 import {findSizedDate} from "../notices/summary.js";
@@ -47,7 +49,7 @@ export interface DiskTestText {
 
 /** What the storage CSV adds to the rows of etcd's disks. */
 export interface EtcdDiskCheck {
-  readonly describeTest: (plan: Plan) => DiskTestText;
+  readonly describeTest: (plan: Plan, line: PlanBomLine) => DiskTestText;
   readonly userDisk?: UserDisk | undefined;
 }
 
@@ -68,15 +70,14 @@ export function listDatedStorageRows(
     const etcd = {
       guide: isComparedWithScalingGuide(plan) ? findScalingGuideDiskTargets(getTodaysTier(plan), catalog) : undefined,
       governingTarget: describeGoverningEtcdTarget(plan),
-      verdicts: check?.userDisk && judgeUserDisk(check.userDisk, plan, catalog),
-      test: check?.describeTest(plan)
+      verdicts: check?.userDisk && judgeUserDisk(check.userDisk, plan, catalog)
     };
     return listVolumeRows(plan, catalog).map((row) => ({
       ...date,
       ...row,
       minWriteMBps: row.line?.[selectThroughputField(row.line)],
       ...(row.line && getEtcdDiskTargets([row.line], plan)),
-      ...(row.line?.hostsEtcd && etcd)
+      ...(row.line?.hostsEtcd && {...etcd, test: check?.describeTest(plan, row.line)})
     }));
   });
 }
@@ -92,7 +93,7 @@ export const storageSheet: SpreadsheetTableDefinition<StorageSheetRow> = {
     "Volume type": (row) => row.volumeType,
     Disks: (row) => row.disks,
     "Disk capacity (GiB)": (row) => row.diskGiB,
-    "Object storage (TB)": (row) => row.objectTB,
+    "Object storage (TB)": ({objectTB}) => objectTB && roundUpQuantity(objectTB),
     "Peak read IOPS": (row) => row.readIops,
     "Peak write IOPS": (row) => row.writeIops,
     "Average GET/s": (row) => row.getsPerSecond,

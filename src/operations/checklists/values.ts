@@ -5,7 +5,7 @@ import {toPlanV2} from "../../lib/analyses/explain/released-plan.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
 import {formatPercent} from "../../lib/common/text/format.js";
 import type {MessageParamValue} from "../../lib/common/text/message-template.js";
-import {getRowById} from "../../lib/inputs/catalog/lookup.js";
+import {getModelParameterRow, getRowById} from "../../lib/inputs/catalog/lookup.js";
 import type {Catalog, OperationsTables} from "../../lib/inputs/catalog/tables.js";
 import type {BomComponentRole} from "../../lib/inputs/catalog/vocabulary.js";
 import {
@@ -16,6 +16,7 @@ import {
 import {findClusterctlRateLimit} from "../../lib/model/placement/recovery-time.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import {estimateCreationAndUpgradeTimes} from "../../lib/model/rollout/rollout.js";
+import {listMetricsSites} from "../config/monitoring/ingestion.js";
 
 /** The value of a placeholder in a checklist step. A number from the plan also has its dotted path in the plan. */
 interface StepValue {
@@ -61,6 +62,10 @@ function buildNamedValues(
     ifSeveral: management.clusters > 1,
     ifOwn: !scenario.managedControlPlane,
     ifManaged: scenario.managedControlPlane,
+    get ifReceive() {
+      return listMetricsSites({plan, catalog}).some(({receive}) => receive);
+    },
+    maxRtt: getModelParameterRow(catalog, "stretched-rtt").value,
     regions: management.regions.map(({name}) => name),
     clusterctlQps: current.qps,
     newestQps: newest !== current && newest?.qps,

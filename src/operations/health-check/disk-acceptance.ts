@@ -1,6 +1,8 @@
 // Defines an etcd disk test that a storage team can run and evaluate without Headroom.
 
+import {getEtcdDiskTargets} from "../../lib/analyses/bom/prerequisites.js";
 import {formatNumber} from "../../lib/common/text/format.js";
+import type {PlanBomLine} from "../../lib/model/base/bill.js";
 import {findNumericPerformanceTarget} from "../../lib/model/demand/targets.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import type {DiskTestText} from "../../lib/outputs/storage-network.js";
@@ -60,13 +62,25 @@ const THROUGHPUT_COMMAND = [
   "--name=throughput --rw=write --ioengine=libaio --direct=1 --bs=1m --iodepth=4 --size=1g"
 ].join(" \\\n  ");
 
-/** Returns the fio commands that measure a plan's etcd disk targets, and the pass criterion for each target. */
+/**
+ * Returns the fio commands that measure a plan's etcd disk targets, and the pass criterion for each target.
+ *
+ * @param line the BOM line whose disks are tested. By default, they are those of the largest management cluster.
+ */
 export function buildDiskAcceptanceTest(
-  {targets}: Plan,
-  fioOptions: HealthCheckDefinitions["fioOptions"]
+  plan: Plan,
+  fioOptions: HealthCheckDefinitions["fioOptions"],
+  line?: PlanBomLine
 ): DiskAcceptanceTest {
+  const {sequentialIops, throughputMBps} = line ? getEtcdDiskTargets([line], plan) : {};
+  const own = {
+    "fsync-p99": line?.latencyMs,
+    "sequential-iops": sequentialIops,
+    iops: line?.iops,
+    "recovery-throughput": throughputMBps
+  };
   const criteria = checks.flatMap(({metric, name, unit, job, field, bound, scale}) => {
-    const target = findNumericPerformanceTarget(targets, metric);
+    const target = own[metric] ?? findNumericPerformanceTarget(plan.targets, metric);
     if (target === undefined) return [];
     return {
       name: `${name}: ${formatNumber(target)} ${unit}`,
@@ -79,8 +93,8 @@ export function buildDiskAcceptanceTest(
 }
 
 /** Returns the same test on two lines of text, for the cells of a CSV file. */
-export function describeDiskAcceptanceTest(plan: Plan, fioOptions: HealthCheckDefinitions["fioOptions"]): DiskTestText {
-  const {command, criteria} = buildDiskAcceptanceTest(plan, fioOptions);
+export function describeDiskAcceptanceTest(...args: Parameters<typeof buildDiskAcceptanceTest>): DiskTestText {
+  const {command, criteria} = buildDiskAcceptanceTest(...args);
   return {
     command: command.replaceAll(" \\\n  ", " ").replaceAll("\n", " && "),
     criteria: criteria.map(({name, job, field, threshold}) => `${name} (job ${job}, ${field} ${threshold})`).join("; ")

@@ -17,7 +17,7 @@ function exportStorage(changes: ScenarioInput = {}) {
   const planned = plan(input, catalog);
   const {fioOptions} = loadBuiltInHealthCheckTables(catalog);
   const csv = formatStorageCsv([{period: "Today", date: "2027-01-01", plan: planned}], catalog, {
-    describeTest: (dated) => describeDiskAcceptanceTest(dated, fioOptions),
+    describeTest: (dated, line) => describeDiskAcceptanceTest(dated, fioOptions, line),
     userDisk: {latencyMs: 8, measurements: reference.etcdDiskLatency}
   });
   return {planned, catalog, rows: csvParse(csv.slice(1))};

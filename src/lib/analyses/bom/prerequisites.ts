@@ -1,6 +1,6 @@
 // Lists what a plan assumes but does not price, and the etcd disk targets that a vendor's IOPS figure does not cover.
 
-import {max} from "d3-array";
+import {max, min} from "d3-array";
 import {formatNumber} from "../../common/text/format.js";
 import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
 import {getRegionPriceBookId, isHybridFleet} from "../../inputs/scenario/region-providers.js";
@@ -66,8 +66,15 @@ export interface EtcdDiskTargets {
 /** Returns the etcd disk targets of BOM lines. The result is empty unless one of them runs a self-managed etcd. */
 export function getEtcdDiskTargets(lines: readonly PlanBomLine[], plan: Plan): EtcdDiskTargets {
   if (!lines.some((line) => line.hostsEtcd && !isProvidedByManagedService(line, plan))) return {};
+
+  // The fleet cluster's etcd tracks only the management clusters, so it needs just the rate that its latency implies.
+  const isGlobal = lines.every(({hostsEtcd, managementCluster}) => !hostsEtcd || managementCluster === null);
+  const latencyMs = min(lines, (line) => (line.hostsEtcd ? line.latencyMs : undefined));
   return {
-    sequentialIops: findNumericPerformanceTarget(plan.targets, "sequential-iops"),
+    sequentialIops:
+      isGlobal && latencyMs
+        ? Math.ceil(1000 / latencyMs)
+        : findNumericPerformanceTarget(plan.targets, "sequential-iops"),
     throughputMBps: max(lines, ({recoveryMBps}) => recoveryMBps)
   };
 }

@@ -415,6 +415,8 @@ export interface IdenticalCostLineGroup {
   readonly line: CostLineItem;
   readonly count: number;
   readonly regions: string[];
+  /** The number of management clusters that the lines belong to. One can have several, such as one per zone. */
+  readonly managementClusters: number;
   /** The path that `explain()` takes to show how this row's cost is calculated. It starts with `cost.lines`. */
   readonly path: string;
   readonly quantity: LowPlanHigh;
@@ -429,6 +431,7 @@ export function groupIdenticalCostLines(lines: readonly CostLineItem[]): Identic
       line,
       count: matching.length,
       regions: [...new Set(matching.map(({region}) => region))],
+      managementClusters: new Set(matching.flatMap(({managementCluster}) => managementCluster ?? [])).size,
       path: `cost.lines.${matching.length === 1 ? "" : "like="}${escapeDottedPathSegment(line.id)}`,
       quantity: buildLowPlanHigh((bound) => sum(matching, ({quantity}) => quantity[bound])),
       month: buildLowPlanHigh((bound) => exactCostSumFormula.apply(...matching.map(({month}) => month[bound])))
