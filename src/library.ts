@@ -171,7 +171,7 @@ export function risk(scenario: ScenarioInput, options: RiskOptions = {}): PlanRi
  */
 export function bom(scenario: ScenarioInput = {}, options: PlanOptions = {}): BomRow[] {
   const {input, catalog: priced} = readScenario(scenario, options);
-  return toBomRows(planBom(input, priced));
+  return toBomRows(planBom(input, priced), () => forecastGrowth(input, priced, resolveToday(options)));
 }
 
 /**

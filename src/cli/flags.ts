@@ -141,7 +141,7 @@ export const cliFlagDefinitions = {
         "Exit with status 3 if any of these comma-separated conditions is met. Without this flag, the check fails if a performance target is missed. ((conditions))"
     }
   },
-  today: defineFlag(readFullDate, "DATE", "plan compare designs layouts grow config verify")`
+  today: defineFlag(readFullDate, "DATE", "plan compare designs layouts explain risk grow sweep config verify")`
     Date to plan from, such as 2027-01-31. Hardware orders due before this date are marked late. Default: the current date.`,
   neededBy: defineFlag(readFullDate, "DATE", "plan")`
     Date by which the hardware must be delivered. Implies --format order. Default: the date in the order schedule.`,

@@ -48,7 +48,12 @@ export async function runSweepCommand(call: CliInvocation): Promise<PartialComma
   await call.rejectUnknownPrice(job === undefined ? input : fixed);
   const grid = createSweepGrid(axes, fixed);
   if (job !== undefined)
-    return {output: formatJobYaml({grid, format, ...parseJobSettings(command)}, files.loadConfigTables())};
+    return {
+      output: formatJobYaml(
+        {grid, format, today: command.today, ...parseJobSettings(command)},
+        files.loadConfigTables()
+      )
+    };
 
   const {lines, rows, errors} = files.runSweep(
     {grid, shard, catalog, today: call.today, books: await loadSweepBooks(grid, call)},
@@ -130,7 +135,11 @@ function parseJobSettings({
   );
 }
 
-type JobInput = JobSettings & {readonly grid: SweepGrid; readonly format: SweepFormat};
+type JobInput = JobSettings & {
+  readonly grid: SweepGrid;
+  readonly format: SweepFormat;
+  readonly today?: string | undefined;
+};
 
 /**
  * Formats the Job as YAML with instructions.
@@ -151,7 +160,11 @@ export function buildSweepJobManifest({grid, ...job}: JobInput, tables: Deployme
     getDeploymentConfigParameterValue({tables}, `sweep-${name}`)
   );
   // Kubernetes expands $(NAME) in arguments, so escape each dollar sign by doubling it.
-  const args = [...formatSweepFlags(grid), `--format=${job.format}`].map((flag) => flag.replaceAll("$", "$$$$"));
+  const args = [
+    ...formatSweepFlags(grid),
+    `--format=${job.format}`,
+    ...(job.today ? [`--today=${job.today}`] : [])
+  ].map((flag) => flag.replaceAll("$", "$$$$"));
   const digits = String(job.shards).length;
   return (
     renderKubernetesObjectsByTemplateId(tables, "sweep-job", {...job, retries, cpu, memory, args, digits})[0] ?? {}

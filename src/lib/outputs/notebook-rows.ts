@@ -6,6 +6,7 @@ import {sumBomLines} from "../analyses/bom/groups.js";
 import {describeDesignVerdict} from "../analyses/designs/assessment/assess.js";
 import type {RankedDesign} from "../analyses/designs/search.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
+import {findExtraHostPurchase} from "../analyses/growth/money.js";
 import type {Currency} from "../common/text/currency.js";
 import {getDisplayCurrency} from "../common/text/currency.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
@@ -113,8 +114,11 @@ function toTotals(lines: readonly BomLine[]): HardwareColumns & CostColumns {
   };
 }
 
-export function toBomRows(planned: Plan): BomRow[] {
-  return buildBom(planned, {currency: USD}).lines.map((line) => ({
+/** @param getForecast returns the plan's forecast, which says what part of a first order is already paid for */
+export function toBomRows(planned: Plan, getForecast: () => GrowthForecast): BomRow[] {
+  const isAdjusted = planned.scenario.sizedFor === "first-order";
+  const addedPurchase = isAdjusted ? findExtraHostPurchase(planned, getForecast().money) : undefined;
+  return buildBom(planned, {currency: USD, addedPurchase}).lines.map((line) => ({
     id: line.id,
     region: line.region || null,
     managementCluster: line.managementCluster || null,

@@ -19,7 +19,7 @@ import {describeTierPrice, offerCanary, offerOtherMetricsStore} from "../analyse
 import {describeNkpClusterGuidance} from "../analyses/designs/offers/nkp-guidance.js";
 import {forecastRemainingCapacity} from "../analyses/growth/capacity-table.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
-import {describeCapacity, formatForecastSummaryParagraph} from "../analyses/growth/headline.js";
+import {describeCapacity, describeSupportedFleet, formatForecastSummaryParagraph} from "../analyses/growth/headline.js";
 import {findExtraHostPurchase} from "../analyses/growth/money.js";
 import {describeNextOrder, describeOrders} from "../analyses/growth/next-order.js";
 import {getFirstOrder} from "../analyses/growth/orders/pending.js";
@@ -172,20 +172,18 @@ function formatHeadline(plan: Plan, catalog: Catalog, forecast: GrowthForecast |
     .join(" ");
 }
 
+/** The capacity is the BOM's. What the user has, or the first order of a BOM for today's fleet, can have another. */
 function nextOrderSection(forecast: GrowthForecast): string {
+  const runway = getBomRunway(forecast);
+  const differs = runway.initial.within().clusters !== getRunway(forecast).initial.within().clusters;
+  const capacity = [describeCapacity(forecast, runway), differs && describeSupportedFleet(forecast)];
   return formatTitledSection(
     "Next order",
     wrapText(`${describeNextOrder(forecast)}.`),
-    wrapText(convertDollarAmountsInText(describeCapacity(forecast), getDisplayCurrency(forecast.current.scenario))),
-    describeCapacityAfterOrder(forecast)
+    wrapText(
+      convertDollarAmountsInText(capacity.filter(Boolean).join(" "), getDisplayCurrency(forecast.current.scenario))
+    )
   );
-}
-
-/** States the capacity of a first order that adds to what the user has. Returns "" for any other BOM. */
-function describeCapacityAfterOrder(forecast: GrowthForecast): string {
-  if (forecast.plan.scenario.sizedFor === "today" || getBomRunway(forecast) === getRunway(forecast)) return "";
-  const {enough} = forecastRemainingCapacity(forecast, getBomRunway(forecast));
-  return formatMessage(forecast.catalog, "answer/after-order", {clusters: enough});
 }
 
 function formatDetailsHint(noteCount: number): string {

@@ -2,7 +2,7 @@
 
 import {least, sum} from "d3-array";
 import {defineLazyProperties} from "../../common/engine/value.js";
-import {formatScaleTierName, upperFirst} from "../../common/text/format.js";
+import {formatCount, formatScaleTierName, upperFirst} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import {priceBookLabels} from "../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
@@ -26,6 +26,7 @@ import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 import {describeOrders} from "./next-order.js";
 import {sumCapacity, sumQuantity} from "./orders/describe.js";
+import {listPendingOrders} from "./orders/pending.js";
 import {findLastCoveredMonth, getOrder, listPurchaseMonths} from "./orders/schedule.js";
 import {describeCeiling, getRunway} from "./runway.js";
 import {describeChangeSinceApproval} from "./since-approval.js";
@@ -279,9 +280,8 @@ export function describeFleetGrowth(growth: GrowthForecastInputs, catalog: Catal
 }
 
 /** States whether existing hardware carries today's fleet, how many clusters the hardware supports, and what limits it. */
-export function describeCapacity(forecast: GrowthForecast): string {
+export function describeCapacity(forecast: GrowthForecast, {initial} = getRunway(forecast)): string {
   const {current, catalog} = forecast;
-  const {initial} = getRunway(forecast);
   const ceiling = describeCeiling(initial.within(), initial, catalog, current.scenario.clusters);
   const hosts = checkExistingHostCapacity(current, catalog);
   const capacity = ceiling
@@ -292,4 +292,13 @@ export function describeCapacity(forecast: GrowthForecast): string {
     : formatMessage(catalog, "answer/endless");
   const fit = hosts && describeExistingHostCapacityCheck(hosts, current.scenario, catalog);
   return [fit, (!fit || ceiling?.clusters !== 0) && capacity].filter(Boolean).join(" ");
+}
+
+/** States how many clusters fit on what the user has or, in a new plan, on the first order. */
+export function describeSupportedFleet(forecast: GrowthForecast): string {
+  const {clusters} = getRunway(forecast).initial.within();
+  if (!clusters || clusters >= MAX_WORKLOAD_CLUSTERS) return "";
+  const isOwned = forecast.stock.isBuilt || forecast.stock.hosts.length > 0;
+  const owned = listPendingOrders(forecast).length ? "The approved hardware" : "What you have";
+  return `${isOwned ? owned : "The first order"} supports ${formatCount(clusters, "clusters")}.`;
 }

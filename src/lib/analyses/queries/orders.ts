@@ -1,7 +1,6 @@
 // Summarizes a forecast for the Orders page.
 
 import {groups, max, sort} from "d3-array";
-import {formatCount} from "../../common/text/format.js";
 import {getOwnedHardware} from "../../inputs/scenario/approval.js";
 import {addMonths} from "../../model/base/forecast-dates.js";
 import {findCapacity, type PoolCapacity} from "../../model/plan/capacity.js";
@@ -10,12 +9,11 @@ import {limitKinds, listResourceUses} from "../../model/plan/resource-uses.js";
 import {describeCapacityShortage} from "../growth/actions.js";
 import {forecastRemainingCapacity, type RemainingCapacityForecast} from "../growth/capacity-table.js";
 import type {GrowthForecast} from "../growth/forecast.js";
-import {describeFleetGrowth} from "../growth/headline.js";
+import {describeFleetGrowth, describeSupportedFleet} from "../growth/headline.js";
 import {describeMigrations} from "../growth/migrations.js";
 import type {ForecastCostTotals} from "../growth/money.js";
 import {describeOrders} from "../growth/next-order.js";
 import type {OrderItem} from "../growth/orders/item.js";
-import {listPendingOrders} from "../growth/orders/pending.js";
 import {getOrder} from "../growth/orders/schedule.js";
 import {buildOrderSchedule, buildOrderTable, type OrderTable} from "../growth/orders/table.js";
 import {getRunway} from "../growth/runway.js";
@@ -47,7 +45,7 @@ export function buildOrdersForecast(forecast: GrowthForecast): OrdersForecast {
   const {approved} = forecast.growth.scenario;
   const {enough, months, shortages} = forecastRemainingCapacity(forecast);
   const growth = describeFleetGrowth(forecast.growth, forecast.catalog);
-  const lead = [describeChangeSinceApproval(forecast), describeCapacity(enough, forecast), !approved && growth];
+  const lead = [describeChangeSinceApproval(forecast), describeSupportedFleet(forecast), !approved && growth];
 
   return {
     ...buildOrderTable(forecast),
@@ -70,14 +68,6 @@ export function buildOrdersForecast(forecast: GrowthForecast): OrdersForecast {
     schedule: buildOrderSchedule(forecast),
     money: forecast.money
   };
-}
-
-function describeCapacity(enough: number | null, forecast: GrowthForecast): string {
-  if (!enough) return "";
-  const isOwned = forecast.stock.isBuilt || forecast.stock.hosts.length > 0;
-  const owned = listPendingOrders(forecast).length ? "The approved hardware" : "What you have";
-  const subject = isOwned ? `${owned} supports` : "The first order supports";
-  return `${subject} ${formatCount(enough, "clusters")}.`;
 }
 
 function describeUnresolvedShortages(forecast: GrowthForecast): string[] {

@@ -50,7 +50,6 @@ export type MessageId =
   | "after-failure/taken-over-with-more"
   | "after-failure/unmanaged"
   | "alert"
-  | "answer/after-order"
   | "answer/cloud"
   | "answer/endless"
   | "answer/enough"

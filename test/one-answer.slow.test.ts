@@ -1,0 +1,142 @@
+// Checks that the library, the CLI's formats, a saved file and the site's worker give one BOM, capacity, next order and
+// TCO. Set SEED=7 to draw other scenarios. test/site/drawn-plans.slow.test.ts reads a sample in the browser.
+
+import {sum} from "d3-array";
+import {csvParse} from "d3-dsv";
+import {expect, test} from "vitest";
+import {buildBom} from "../src/lib/analyses/bom/bom.js";
+import {createPlannerQueryService} from "../src/lib/analyses/queries/service.js";
+import {getDisplayCurrency} from "../src/lib/common/text/currency.js";
+import {fieldKeys, type ScenarioInput, toFlagName} from "../src/lib/inputs/scenario/fields.js";
+import {formatScenarioQuery, parseScenarioQuery, serializeFieldValue} from "../src/lib/inputs/scenario/link.js";
+import {resolvePriceBookId} from "../src/lib/inputs/scenario/scenario.js";
+import {planBom} from "../src/lib/model/plan/bom-plan.js";
+import {prepareScenario} from "../src/lib/model/plan/prepare.js";
+import {formatScheduleCsv} from "../src/lib/outputs/schedule.js";
+import * as library from "../src/library.js";
+import {getCatalog} from "./sizing-properties/fleets.js";
+import {type AgreementCase, drawAgreementCases} from "./support/agreement-cases.js";
+import {commandLine} from "./support/cli-files.js";
+import {catalog, priceBook} from "./support/library.js";
+import {tries} from "./support/tries.js";
+
+const cases = drawAgreementCases(tries(56, 28), Number(process.env.SEED ?? 1), "2027-08-30");
+
+/** Each figure's value, by the place that shows it. */
+type Readings = Record<string, Record<string, unknown>>;
+
+const readNumber = (text: string, pattern: RegExp): number => Number(pattern.exec(text)?.[1]?.replaceAll(",", ""));
+/** Reads a sentence such as "Order 4 servers now", without what the page says about an approved order before it. */
+const readOrder = (text: string) =>
+  /\b(?:Order|Add|add|order|Reserve|Launch|Release|Plan|Move|Raise)\s[^.]*/
+    .exec(text.replace("Next order:", ""))?.[0]
+    .replace(/\s+/g, " ")
+    .replace(" else", "")
+    .toLowerCase();
+const readCsv = (text: string) => csvParse(text.replace(/^\uFEFF/, ""));
+
+function readLibrary({written, today}: AgreementCase): Readings {
+  const scenario = written as ScenarioInput;
+  const rows = library.bom(scenario, {today});
+  const {clusters = 0, ...fixed} = scenario;
+  const [swept] = library.sweep({clusters: [clusters]}, fixed, {today});
+  const {outlook, room, actions} = library.plan(scenario, {today});
+  return {
+    nodes: {bom: sum(rows, ({nodes}) => nodes), sweep: swept?.nodes},
+    vcpu: {
+      bom: sum(rows, ({vcpu}) => vcpu),
+      sweep: swept?.vcpu,
+      explain: library.explain(scenario, "bought.totals.vcpu.plan", {today}).value
+    },
+    monthly: {bom: Math.round(sum(rows, ({monthlyUsd}) => monthlyUsd)), sweep: Math.round(swept?.monthlyUsd ?? 0)},
+    ...(scenario.sizedFor === "first-order" && {upfront: {bom: Math.round(sum(rows, ({upfrontUsd}) => upfrontUsd))}}),
+    // The plan has an outlook only if the scenario sets growth.
+    ...(outlook?.money && {tco: {plan: Math.round(outlook.money.tco)}, actions: {plan: actions}}),
+    jsonCapacity: {plan: room.enough}
+  };
+}
+
+async function readCli(flags: readonly string[], {today, saved}: AgreementCase): Promise<Readings> {
+  const run = async (line: string) => {
+    const {output, lines} = await commandLine([...line.split(" "), "--today", today, ...flags], {
+      "saved.json": saved.text
+    });
+    return output || lines.join("");
+  };
+  const table = await run("plan --format table");
+  const bom = readCsv(await run("plan --format bom"));
+  const sumBom = (column: string) => Math.round(sum(bom, (row) => Number(row[column])));
+  const detailed = readCsv(await run("plan --format csv"));
+  const {outlook, room, actions} = JSON.parse(await run("plan --format json"));
+  const [swept] = readCsv(await run("sweep"));
+
+  return {
+    nodes: {bom: sumBom("Quantity")},
+    vcpu: {bom: sumBom("Total vCPU"), csv: sum(detailed, (row) => Number(row.bought_vcpu))},
+    monthly: {bom: sumBom("Monthly (USD)"), table: readNumber(table, /^Monthly \(OpEx\) +\$([\d,]+)/m)},
+    upfront: {bom: sumBom("Upfront (USD)"), table: readNumber(table, /^Upfront \(CapEx\) +\$([\d,]+)/m)},
+    amortized: {bom: sumBom("Amortized monthly (USD)"), sweep: Math.round(Number(swept?.usd_month))},
+    tco: {
+      table: readNumber(table, /^\S+ TCO +\$([\d,]+)/m),
+      grow: Math.round(JSON.parse(await run("grow --format json")).money.tco),
+      ...(outlook && {json: Math.round(outlook.money.tco)})
+    },
+    capacity: {table: readNumber(table, /Capacity:\s([\d,]+)\scluster/) || null},
+    jsonCapacity: {json: room.enough},
+    nextOrder: {table: readOrder(table.slice(table.indexOf("Next order:")))},
+    schedule: {grow: await run("grow --rows schedule")},
+    ...(outlook && {actions: {json: actions}})
+  };
+}
+
+/** Follows the site's path: a link, the page's plan and the worker's queries. */
+async function readSite({input: settings, today}: AgreementCase): Promise<Readings> {
+  const linked = parseScenarioQuery(formatScenarioQuery(settings, catalog), catalog).input;
+  const {input, catalog: priced} = prepareScenario(linked, getCatalog(linked), today);
+  const {lines} = buildBom(planBom(input, priced));
+
+  const worker = createPlannerQueryService({catalog: async () => catalog, book: priceBook});
+  const context = {input, today, uncertainty: "", book: {id: resolvePriceBookId(input)}};
+  const {money, enough} = await worker.answer({...context, name: "forecast"});
+  const orders = await worker.answer({...context, name: "orders"});
+  return {
+    nodes: {bom: sum(lines, ({quantity}) => quantity)},
+    vcpu: {bom: sum(lines, ({quantity, vcpu}) => quantity * vcpu)},
+    monthly: {bom: Math.round(sum(lines, ({monthly}) => monthly)), overview: Math.round(money?.eachMonth ?? 0)},
+    upfront: {overview: Math.round(money?.atStart ?? 0)},
+    tco: {overview: Math.round(money?.tco ?? 0), orders: Math.round(orders.money?.tco ?? 0)},
+    capacity: {overview: enough},
+    nextOrder: {orders: readOrder(orders.heading)},
+    schedule: {orders: formatScheduleCsv(orders.schedule, getDisplayCurrency(input))}
+  };
+}
+
+const toFlags = (input: ScenarioInput): string[] =>
+  fieldKeys.flatMap((key) =>
+    input[key] === undefined ? [] : `--${toFlagName(key)}=${serializeFieldValue(key, input)}`
+  );
+
+test.each(cases.map((draw, index) => [index, draw] as const))("scenario %d has one answer", async (_index, draw) => {
+  const drawn = draw();
+  const sources = {
+    site: await readSite(drawn),
+    library: readLibrary(drawn),
+    file: await readCli(["--scenario", "saved.json", ...drawn.saved.flags], drawn),
+    // An approval has no flag of its own.
+    ...(!drawn.input.approved && {flags: await readCli(toFlags(drawn.input), drawn)})
+  };
+
+  const byFigure: Readings = {};
+  for (const [source, readings] of Object.entries(sources))
+    for (const [figure, places] of Object.entries(readings))
+      for (const [place, value] of Object.entries(places))
+        byFigure[figure] = {...byFigure[figure], [`${source} ${place}`]: value};
+
+  for (const [figure, places] of Object.entries(byFigure)) {
+    const [expected] = Object.values(places);
+    expect([undefined, Number.NaN], `${figure} of ${drawn.name}`).not.toContainEqual(expected);
+    expect
+      .soft(places, `${figure} of ${drawn.name}`)
+      .toEqual(Object.fromEntries(Object.keys(places).map((place) => [place, expected])));
+  }
+});
