@@ -198,3 +198,8 @@ export async function exportBom(page: Page): Promise<string> {
   const [file] = await Promise.all([page.waitForEvent("download"), button.click()]);
   return readFileSync(await file.path(), "utf8");
 }
+
+/** Returns the rendered text of the first matching element, with a line break between blocks. */
+export async function readText(page: Page, selector: string): Promise<string> {
+  return (await page.locator(selector).first().allInnerTexts()).join();
+}

@@ -182,7 +182,7 @@ describe("the request for quote", () => {
   });
 
   test("specifies disks for the end of the forecast", () => {
-    const input: ScenarioInput = {clusters: 200, provider: "vsphere", hosts: "new", growthPercent: 60};
+    const input: ScenarioInput = {platform: "rancher", provider: "vsphere", hosts: "new"};
     const {quote, forecast} = buildPurchases(input);
     const [first, last] = [0, -1].map((index) =>
       forecast.periods.at(index)?.plan.bill.find(({hostsEtcd}) => hostsEtcd)

@@ -20,6 +20,16 @@ describe("an address", () => {
     expect(parseAddress(toUrl(`${formatAddress(long)}#have`))).toEqual({query: long, anchor: "#have"});
   });
 
+  test("accepts a parameter that a mail program put first", () => {
+    const url = toUrl(formatAddress(long).replace("?", "?utm_source=mail&"));
+    expect(parseAddress(url).query).toBe(`${long}&utm_source=mail`);
+  });
+
+  test.each(["&a=1", "%26a=1"])("is refused if it inflates to 500,000 times %s", (parameter) => {
+    const url = toUrl(formatAddress(`?clusters=5${parameter.repeat(500_000)}`));
+    expect(parseAddress(url)).toMatchObject({query: undefined, isTooLarge: true});
+  });
+
   test.each([15, 40, -20])("has no query if it is cut off at %i", (end) => {
     expect(parseAddress(toUrl(formatAddress(long).slice(0, end))).query).toBeUndefined();
   });
