@@ -169,6 +169,9 @@
           - label: Lead time buffer
             value: 0 days
             isDefault: true
+          - label: Size the BOM for
+            value: Today's fleet
+            isDefault: true
           - label: Fiscal year start
             value: January
             isDefault: true
@@ -299,7 +302,7 @@
     prices:
       - "Price book: on-premises, with Headroom's default prices. Price dates: undated."
       - "Price overrides: Server with two 48-core CPUs: $30,000."
-    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $13,661. It is sized for 60 workload clusters with 1,200 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $13,660 higher. Unlike the selected option, it can recover from the failure of a management cluster without rebuilding its management plane, given enough spare hardware. Option C's 3-year TCO is $13,660 higher. Unlike the selected option, it can recover from the failure of a management cluster without rebuilding its management plane, given enough spare hardware."
+    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $13,661. Today's fleet is 60 workload clusters with 1,200 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $13,660 higher. Unlike the selected option, it can recover from the failure of a management cluster without rebuilding its management plane, given enough spare hardware. Option C's 3-year TCO is $13,660 higher. Unlike the selected option, it can recover from the failure of a management cluster without rebuilding its management plane, given enough spare hardware."
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, the remaining hardware can manage the surviving clusters.
     - No outage, but a shortfall of 8 vCPU at full load
@@ -314,7 +317,7 @@
     - Use SSD storage with 500 IOPS and a WAL fsync p99 below 10 ms.
     - Set the quota to 8 GiB. The expected database size is 184.05 MB. You do not need to configure auto-compaction, because the API server compacts etcd every 5 minutes.
     - Your Prism Central instances must support 1,200 VMs in total. The BOM lists their sizes.
-    - "The plan needs these core controller settings: 100 QPS, a concurrency of 50 for clusters and 100 for machines, and a 10 min sync period. The generated files set any flags that Cluster API v1.13 needs. If you raise QPS, keep burst at twice the QPS. Add resource requests and limits, because the upstream manifests define none."
+    - "The plan needs these core controller settings: 100 QPS, and a concurrency of 50 for clusters and 100 for machines. The generated files set any flags that Cluster API v1.13 needs. If you raise QPS, keep burst at twice the QPS. Add resource requests and limits, because the upstream manifests define none."
     - CAPX fails to start if it is given an unknown flag. Its only concurrency flag is --max-concurrent-reconciles.
     - Create 10 at a time, with a 300 s pause between batches, until you have 60 clusters. This takes 6 batches.
     - "Pause and investigate if any of these thresholds is exceeded: etcd database size of 6 GiB, reconcile p99 of 30 s, mutating request p99 of 1,000 ms, or queue depth of 50."
@@ -425,7 +428,7 @@
           forGrowth: 0
         actions:
           - "Now: Launch 10 × m6a.2xlarge. This covers the 767 clusters of the first purchase period"
-          - "Now: Install with this plan's controller flags. With the default flags and 920 clusters, the core CAPI controller takes 12 minutes to catch up after a restart; the limit is 10 minutes"
+          - "Now: Install with this plan's controller flags. With the default flags and 920 clusters, the core CAPI controller takes 12 minutes to catch up after a restart; its sync period is 10 minutes"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,672 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1 (staying within 5 Elastic IPs would require 607 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
           - "By June 2027: Order 1 × m6a.2xlarge. Platform worker memory runs out in October 2027, at 804 workload clusters. This amount also covers growth to 840 clusters (December 2027)"
           - "By December 2027: Order 3 × r6i.2xlarge to replace 3 × m6a.2xlarge. Control plane memory runs out in March 2028, at 868 workload clusters. This amount also covers growth to 920 clusters (June 2028)"
@@ -509,7 +512,7 @@
           forGrowth: 0
         actions:
           - "Now: Launch 20 × m6a.2xlarge. This covers the 767 clusters of the first purchase period"
-          - "Now: Install with this plan's controller flags. With the default flags and 920 clusters, the core CAPI controller takes 12 minutes to catch up after a restart; the limit is 10 minutes"
+          - "Now: Install with this plan's controller flags. With the default flags and 920 clusters, the core CAPI controller takes 12 minutes to catch up after a restart; its sync period is 10 minutes"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,700 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,120 network interfaces and 3,035 security groups in us-east-1 (staying within 5 Elastic IPs would require 607 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
           - "By June 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in October 2027, at 804 workload clusters. This amount also covers growth to 840 clusters (December 2027)"
           - "By December 2027: Order 6 × r6i.2xlarge to replace 6 × m6a.2xlarge. Control plane memory runs out in March 2028, at 868 workload clusters. This amount also covers growth to 920 clusters (June 2028)"
@@ -553,7 +556,7 @@
           forGrowth: 0
         actions:
           - "Now: Launch 10 × m6a.2xlarge. This covers the 767 clusters of the first purchase period"
-          - "Now: Install with this plan's controller flags. With the default flags and 920 clusters, the core CAPI controller takes 12 minutes to catch up after a restart; the limit is 10 minutes"
+          - "Now: Install with this plan's controller flags. With the default flags and 920 clusters, the core CAPI controller takes 12 minutes to catch up after a restart; its sync period is 10 minutes"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,628 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,111 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
           - "By June 2027: Order 1 × m6a.2xlarge. Platform worker memory runs out in October 2027, at 804 workload clusters. This amount also covers growth to 840 clusters (December 2027)"
           - "By December 2027: Order 3 × r6i.2xlarge to replace 3 × m6a.2xlarge. Control plane memory runs out in March 2028, at 868 workload clusters. This amount also covers growth to 920 clusters (June 2028)"
@@ -662,6 +665,9 @@
             isDefault: true
           - label: Fleet in December 2029
             value: 1,210 clusters, 24,200 machines
+            isDefault: true
+          - label: Size the BOM for
+            value: Today's fleet
             isDefault: true
           - label: Fiscal year start
             value: January
@@ -798,7 +804,7 @@
             isDefault: true
     prices:
       - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices. Price dates: July 2024 to July 2026 (some sources give no date)."
-    recommendation: "Option B is selected: 2 management clusters in 2 regions, with a 3-year TCO of $177,538. It is sized for 700 workload clusters with 14,000 machines in 2 regions. Option A's 3-year TCO is $33,345 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option A, a region failure affects 100% of the fleet instead of 50%. Option C's 3-year TCO is $161,280 higher. Unlike the selected option, it has failover capacity. Option D's 3-year TCO is $10,880 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option D, a region failure affects 100% of the fleet instead of 50%. Option E's 3-year TCO is $27,379 higher."
+    recommendation: "Option B is selected: 2 management clusters in 2 regions, with a 3-year TCO of $177,538. Today's fleet is 700 workload clusters with 14,000 machines in 2 regions. Option A's 3-year TCO is $33,345 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option A, a region failure affects 100% of the fleet instead of 50%. Option C's 3-year TCO is $161,280 higher. Unlike the selected option, it has failover capacity. Option D's 3-year TCO is $10,880 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option D, a region failure affects 100% of the fleet instead of 50%. Option E's 3-year TCO is $27,379 higher."
   failure:
     - If a management cluster fails, recovery requires more hardware. If a zone or a region fails, the remaining hardware can manage the surviving clusters.
     - No outage, but a shortfall of 8 vCPU at full load
@@ -812,7 +818,7 @@
   steps:
     - "This plan has 2 management clusters. The largest manages 350 clusters and 7,000 machines. Regions: us-east-1 and eu-west-1."
     - The largest management cluster requires 21,000 addresses, three per machine. Networks must not overlap.
-    - "Use VPNs or leased lines. Do not stretch etcd across these links: the round-trip time between members should stay within 1 ms."
+    - "Use VPNs or leased lines. Do not stretch etcd across these links: the round-trip time between members should stay within 10 ms."
     - Options include Argo CD ApplicationSets, Rancher Fleet and custom tooling.
     - Create one ApplicationSet with an entry per management cluster.
     - Use Vault or External Secrets. Keep each region's credentials in that region.
@@ -1073,6 +1079,9 @@
           - label: Fleet in December 2029
             value: 259 clusters, 1,554 machines
             isDefault: true
+          - label: Size the BOM for
+            value: Today's fleet
+            isDefault: true
           - label: Fiscal year start
             value: January
             isDefault: true
@@ -1205,7 +1214,7 @@
             isDefault: true
     prices:
       - "Price book: Azure (eastus2), on demand, with Headroom's default prices. Price dates: August 2023 to June 2026 (some sources give no date)."
-    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $2,304,539. It is sized for 150 workload clusters with 900 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $65,830 higher. Option C's 3-year TCO is $2,167,335 higher."
+    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $2,304,539. Today's fleet is 150 workload clusters with 900 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $65,830 higher. Option C's 3-year TCO is $2,167,335 higher."
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, the remaining hardware can manage the surviving clusters.
     - No outage, but a shortfall of 368 vCPU at full load
@@ -1218,7 +1227,7 @@
   steps:
     - This plan has 1 management cluster and 1 shard per management cluster. Each shard requires its own set of controllers in a separate namespace. CAPX cannot be sharded.
     - Use one namespace per shard, because --namespace accepts only one value. Owner, tier and region labels are useful for operators and policies, but do not divide work among controllers.
-    - Put the API servers behind a load balancer that tolerates a node failure. Keep the round-trip time between etcd members within 1 ms.
+    - Put the API servers behind a load balancer that tolerates a node failure. Keep the round-trip time between etcd members within 10 ms.
     - Set the quota to 8 GiB, the heartbeat interval to 100 ms and the election timeout to 1,000 ms. Keep the default snapshot count and compaction settings.
     - "3 control plane nodes (at least 5 vCPU and 20 GiB each) and 3 workers. Total: 78 nodes, 1,191 vCPU and 4,764 GiB RAM."
     - Run this test before you install etcd, never on a live etcd node. Like etcd, it writes sequentially and calls fdatasync after each write. The targets are 500 IOPS and a WAL fsync p99 below 10 ms.
