@@ -101,5 +101,7 @@ describe.each(scenarios)("%j", (input) => {
     expect(describeItems(later.orders.filter(isCompared))).toEqual(
       describeItems(original.orders.filter((item) => item.month > 0 && isCompared(item)))
     );
+    const getFinalTB = ({periods}: GrowthForecast) => periods.at(-1)?.plan.totals.objectTB.plan ?? 0;
+    expect(Math.abs(getFinalTB(later) - getFinalTB(original))).toBeLessThanOrEqual(0.05 * getFinalTB(original));
   });
 });

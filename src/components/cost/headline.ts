@@ -7,11 +7,11 @@ import {
   formatUsdInCurrency,
   USD
 } from "../../lib/common/text/currency.js";
-import {formatCount, formatUpToTenDecimals, splitSentences} from "../../lib/common/text/format.js";
+import {formatCount, formatUpToTenDecimals} from "../../lib/common/text/format.js";
 import {getProviderPriceBookId, priceBookLabels} from "../../lib/inputs/catalog/price-books.js";
 import {describeHybridHosting, getHostingPriceBookId} from "../../lib/inputs/scenario/region-providers.js";
 import {estimateWorkloadControlPlaneFees} from "../../lib/model/cost/workload-fees.js";
-import {describePlanCost} from "../../lib/notices/headline.js";
+import {describeCostTerms} from "../../lib/notices/headline.js";
 import {describeProblemForLead} from "../../lib/notices/summary.js";
 import {describeWorkloadLicenses} from "../../lib/notices/workload-licenses.js";
 import {needsForecastForUpfront} from "../bom-table.js";
@@ -42,8 +42,7 @@ export function renderCostPageHeading(view: CostPagePlansAndForecasts): HTMLElem
 export function renderCostLeadParagraph(live: PlanRenderContext): HTMLElement {
   const {plan, catalog, currency} = live;
   const problem = describeProblemForLead(plan, catalog);
-  // The first sentence repeats the heading.
-  const terms = splitSentences(describePlanCost(plan, catalog)).slice(1);
+  const terms = plan.cost ? [describeCostTerms(plan.cost, catalog)] : [];
   const licenses = describeWorkloadLicenses(plan, currency);
   const rate =
     currency.code === USD.code

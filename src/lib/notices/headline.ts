@@ -143,12 +143,14 @@ export function describePlanCost(plan: Pick<Plan, "cost" | "scenario">, catalog:
     isOnHosts: getHostingPriceBookId(plan.scenario) === "onprem",
     paid: formatUpfrontAndMonthlyPayments(plan, catalog)
   };
-  const sentences = [
-    formatMessage(catalog, hasAnyPricedItem(cost) ? "cost-price" : "cost-none", params),
-    hasAnyPricedItem(cost) && lacksLicenseCosts(cost) && formatMessage(catalog, "cost-licences"),
-    describePaymentTermsAndPriceCaveats(cost, catalog)
-  ];
-  return sentences.filter(Boolean).join(" ");
+  const price = formatMessage(catalog, hasAnyPricedItem(cost) ? "cost-price" : "cost-none", params);
+  return [price, describeCostTerms(cost, catalog)].filter(Boolean).join(" ");
+}
+
+/** Describes what a cost excludes, its payment terms and which prices are overridden. */
+export function describeCostTerms(cost: PlanCostBreakdown, catalog: Catalog): string {
+  const licenses = hasAnyPricedItem(cost) && lacksLicenseCosts(cost) && formatMessage(catalog, "cost-licences");
+  return [licenses, describePaymentTermsAndPriceCaveats(cost, catalog)].filter(Boolean).join(" ");
 }
 
 /** Returns whether any part of the plan has a price. */

@@ -1,7 +1,6 @@
 // Summarizes the BOM by tier, with what each optional tier adds to the plan. A tier's price comes from its offer.
 
 import {greatest, min} from "d3-array";
-import {roundToCents} from "../common/engine/formula-compiler.js";
 import {formatPercent} from "../common/text/format.js";
 import {formatMessage} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
@@ -18,14 +17,12 @@ import {getPlanHardwareTotals, type Plan} from "../model/plan/plan.js";
 import {type BomSubtotal, sumBomForTier} from "../model/plan/roll-up.js";
 import {type BomTierStatus, explainBomTierStatus} from "./tier-status.js";
 
-/** The change in hardware and cost from one plan to another. Negative numbers are savings. */
-export interface HardwareAndCostDifference {
+/** The change in hardware from one plan to another. Negative numbers are savings. */
+export interface HardwareChange {
   readonly nodes: number;
   readonly vcpu: number;
   readonly memoryGiB: number;
   readonly objectTB: number;
-  /** The change in amortized monthly cost in USD, or `undefined` if either plan has no prices. */
-  readonly month: number | undefined;
 }
 
 /** The totals of one BOM tier, with whether it is enabled and what enabling it would add. */
@@ -35,24 +32,22 @@ export interface BomTierSummary extends BomSubtotal, BomTierStatus {
   readonly iops: number | null;
   readonly writeMBps: number | null;
   readonly latencyMs: number | null;
-  /**
-   * The hardware and cost that enabling the BOM tier would add, or null if it is already enabled or cannot be enabled.
-   */
-  readonly added: HardwareAndCostDifference | null;
+  /** The hardware that enabling the BOM tier would add, or null if it is already enabled or cannot be enabled. */
+  readonly added: HardwareChange | null;
 }
 
 /** A disabled BOM tier that the user can enable. */
 export interface DisabledOptionalBomTier extends BomTierSummary {
   readonly input: ScenarioInput;
-  readonly added: HardwareAndCostDifference;
+  readonly added: HardwareChange;
 }
 
 /**
- * Returns one table row per BOM tier. A disabled tier has zero totals and the estimated cost of enabling it. Each
- * estimate builds another plan, so this is too slow to call while a slider is dragged.
+ * Returns one table row per BOM tier. A disabled tier has zero totals and the hardware that it would add. Each
+ * of those builds another plan, so this is too slow to call while a slider is dragged.
  */
 export function summarizeBomTiers(planned: Plan, catalog: Catalog): BomTierSummary[] {
-  const quotes = new Map<BomTierId, HardwareAndCostDifference>();
+  const changes = new Map<BomTierId, HardwareChange>();
   return bomTiers.flatMap((tier) => {
     const {id} = tier;
     const lines = planned.bill.filter(({role}) => getBomTierContainingRole(role) === tier);
@@ -62,48 +57,36 @@ export function summarizeBomTiers(planned: Plan, catalog: Catalog): BomTierSumma
     if (!isOn && !tier.setting) return [];
 
     const {why, input, thresholdClusters} = explainBomTierStatus(tier, planned, catalog);
-    if (input && !quotes.has(id)) {
-      for (const [quotedId, quote] of estimateCostOfEnablingTier(tier, input, planned, catalog))
-        quotes.set(quotedId, quote);
+    if (input && !changes.has(id)) {
+      for (const [addedId, change] of listAddedHardware(tier, input, planned, catalog)) changes.set(addedId, change);
     }
-    const added = (input && quotes.get(id)) ?? null;
+    const added = (input && changes.get(id)) ?? null;
     return [
       {...sumBomForTier(planned, tier), id, isOn, why, thresholdClusters, iops, writeMBps, latencyMs, input, added}
     ];
   });
 }
 
-/**
- * Estimates the hardware and cost of enabling a BOM tier. If that also enables object storage, as Thanos does, the
- * storage gets its own entry. Either cost can be zero if the purchased servers have spare capacity.
- */
-function estimateCostOfEnablingTier(
+/** Returns the hardware that a tier adds. The bucket that comes with Thanos gets its own entry. */
+function listAddedHardware(
   tier: BomTier,
   input: ScenarioInput,
   planned: Plan,
   catalog: Catalog
-): Map<BomTierId, HardwareAndCostDifference> {
+): [BomTierId, HardwareChange][] {
   const enabled = replan(planned, input, catalog);
-  let rest = diffPlans(planned, enabled);
-  const quotes = new Map<BomTierId, HardwareAndCostDifference>();
+  const added = diffHardware(planned, enabled);
+  // The NKP scaling guide can omit a tier whose setting is already on. The switch then adds no bucket.
+  if (tier.id !== "thanos" || planned.scenario.centraliseMetrics) return [[tier.id, added]];
 
-  // The NKP scaling guide can omit a tier whose setting is already on. The switch then adds no cost to split.
-  const isAlreadySet = planned.scenario.centraliseMetrics;
-  const buckets = tier.id === "thanos" ? [getBomTier("object-storage")] : [];
-  for (const bucket of isAlreadySet ? [] : buckets) {
-    const storage = sumBomForTier(enabled, bucket);
-    const month = storage.month && Math.max(0, Math.min(storage.month.plan, rest.month ?? 0));
-    quotes.set(bucket.id, {nodes: 0, vcpu: 0, memoryGiB: 0, objectTB: storage.objectTB.plan, month});
-    rest = {
-      ...rest,
-      objectTB: 0,
-      month: rest.month === undefined ? undefined : roundToCents(rest.month - (month ?? 0))
-    };
-  }
-  return quotes.set(tier.id, rest);
+  const {objectTB} = sumBomForTier(enabled, getBomTier("object-storage"));
+  return [
+    ["object-storage", {nodes: 0, vcpu: 0, memoryGiB: 0, objectTB: objectTB.plan}],
+    [tier.id, {...added, objectTB: 0}]
+  ];
 }
 
-/** Returns the disabled BOM tiers that the user can enable, each with the hardware and cost that it would add. */
+/** Returns the disabled BOM tiers that the user can enable, each with the hardware that it would add. */
 export const listDisabledOptionalBomTiers = (planned: Plan, catalog: Catalog): DisabledOptionalBomTier[] =>
   summarizeBomTiers(planned, catalog).flatMap(({added, input, ...row}) =>
     added && input ? [{...row, added, input}] : []
@@ -124,23 +107,19 @@ export function describeDefaultPlatformCostShare(planned: Plan, catalog: Catalog
   return formatMessage(catalog, "platform-assumed", params);
 }
 
-export function diffPlans(before: Plan, after: Plan): HardwareAndCostDifference {
+export function diffHardware(before: Plan, after: Plan): HardwareChange {
   const hardwareBefore = getPlanHardwareTotals(before);
   const hardwareAfter = getPlanHardwareTotals(after);
   return {
     nodes: hardwareAfter.nodes.plan - hardwareBefore.nodes.plan,
     vcpu: hardwareAfter.vcpu.plan - hardwareBefore.vcpu.plan,
     memoryGiB: hardwareAfter.memoryGiB.plan - hardwareBefore.memoryGiB.plan,
-    objectTB: after.totals.objectTB.plan - before.totals.objectTB.plan,
-    month: after.cost && before.cost && roundToCents(after.cost.month.plan - before.cost.month.plan)
+    objectTB: after.totals.objectTB.plan - before.totals.objectTB.plan
   };
 }
 
 /** Describes a change in hardware, such as "3 nodes and 6 vCPU" or "2 nodes (frees 32 GiB RAM)". */
-export function describeHardwareChange(
-  {nodes, vcpu, memoryGiB, objectTB}: Omit<HardwareAndCostDifference, "month">,
-  catalog: Catalog
-): string {
+export function describeHardwareChange({nodes, vcpu, memoryGiB, objectTB}: HardwareChange, catalog: Catalog): string {
   const [added, freed] = [1, -1].map((sign) => {
     const amounts = Object.entries({nodes, vcpu, memoryGiB, objectTB}).map(([key, amount]) => [
       key,

@@ -152,8 +152,8 @@ export function buildInstallerColumn(lines: readonly BomLine[]): ColumnDefinitio
 export function buildBomColumns(currency: Currency): ColumnDefinitions<BomCsvRow> {
   // An item without a price has empty cells, because 0 would read as free.
   const cost = (key: "upfront" | "monthly" | "amortized") => (row: BomCsvRow) => {
-    const {purchase, item} = row;
-    const isUnpriced = purchase ? purchase.unitPrice === undefined && !purchase.includedWith : item === "Not priced";
+    const {purchase} = row;
+    const isUnpriced = purchase ? purchase.unitPrice === undefined && !purchase.includedWith : row.isUnpriced;
     return isUnpriced && !row[key] ? undefined : row[key];
   };
 

@@ -5,7 +5,7 @@ import {sum} from "d3-array";
 import {getBomTierNameForRole} from "../analyses/bom/bom.js";
 import {listPrerequisites} from "../analyses/bom/prerequisites.js";
 import {describeVmManagerSize, listUnpricedRegionalVmManagers} from "../analyses/bom/vm-managers.js";
-import {describeTierPrice} from "../analyses/designs/offers/components.js";
+import {priceTier} from "../analyses/designs/offers/components.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {buildCostSummaryRows, nameDepreciatedAssets} from "../analyses/growth/money.js";
 import {formatScheduleRegion, isVmOnServer} from "../analyses/growth/orders/item.js";
@@ -149,18 +149,20 @@ export function buildPurchaseOrderRows(
       orderBy: later.orderBy,
       neededBy: later.neededBy
     }));
-  const optionalRows = listDisabledOptionalBomTiers(plan, catalog).map((tier) => ({
-    ...row("other", "list/option", {
-      name: tier.name,
-      added: describeHardwareChange(tier.added, catalog),
-      price: describeTierPrice(tier, forecast),
-      why: tier.why
-    }),
-    quantity: 0,
-    unitPrice: tier.added.month ?? 0,
-    month: 0,
-    upfront: 0
-  }));
+  const optionalRows = listDisabledOptionalBomTiers(plan, catalog)
+    .map((tier) => ({...tier, ...priceTier(tier, forecast)}))
+    .map((tier) => ({
+      ...row("other", "list/option", {
+        name: tier.name,
+        added: describeHardwareChange(tier.added, catalog),
+        price: tier.price,
+        why: tier.why
+      }),
+      quantity: 0,
+      unitPrice: tier.amortizedChange,
+      month: 0,
+      upfront: 0
+    }));
 
   const amortizedNote = formatAmortizationNote(plan, catalog, ["Unit price a month", "Sum a month"]);
   const total = {

@@ -15,7 +15,7 @@ import {describeTiersOmittedByInstaller} from "../analyses/bom/installer-support
 import {describeEtcdDiskTargets, describePrerequisites} from "../analyses/bom/prerequisites.js";
 import {isHardwarePurchase, listPurchases} from "../analyses/bom/purchases.js";
 import {findForecastMisses, findRequirementMisses} from "../analyses/designs/assessment/requirements.js";
-import {describeTierPrice, offerCanary, offerOtherMetricsStore} from "../analyses/designs/offers/components.js";
+import {offerCanary, offerOtherMetricsStore, priceTier} from "../analyses/designs/offers/components.js";
 import {describeNkpClusterGuidance} from "../analyses/designs/offers/nkp-guidance.js";
 import {forecastRemainingCapacity} from "../analyses/growth/capacity-table.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
@@ -346,17 +346,18 @@ function optionalTiersSection(
   forecast?: GrowthForecast
 ): string {
   const tiers = listDisabledOptionalBomTiers(plan, catalog);
-  const rows = tiers.map((tier) => [
+  const prices = forecast?.money ? tiers.map((tier) => priceTier(tier, forecast)) : [];
+  const rows = tiers.map((tier, index) => [
     tier.name,
     describeHardwareChange(tier.added, catalog),
-    forecast?.money ? convertDollarAmountsInText(describeTierPrice(tier, forecast), currency) : "",
+    convertDollarAmountsInText(prices[index]?.price ?? "", currency),
     formatFlagsForText(tier.input, given)
   ]);
   return formatTitledSection(
     "Optional tiers (not included)",
     formatTerminalTable(["TIER", "ADDS IN TOTAL", "PRICE", "FLAG"], rows),
     formatBulletList(tiers.map(({name, why}) => `${name}: ${why}`)),
-    tiers.filter(({added}) => added.month === 0).length > 1 &&
+    prices.filter(({amortizedChange}, index) => !amortizedChange && tiers[index]?.id !== "object-storage").length > 1 &&
       "Each tier is priced separately. Adding several can require more hardware."
   );
 }

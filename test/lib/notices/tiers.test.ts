@@ -1,5 +1,7 @@
 import {describe, expect, test} from "vitest";
-import {offerBomTiers} from "../../../src/lib/analyses/designs/offers/components.js";
+import {offerBomTiers, priceTier} from "../../../src/lib/analyses/designs/offers/components.js";
+import {forecastGrowth} from "../../../src/lib/analyses/growth/forecast.js";
+import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
 import {countManageableClusters} from "../../../src/lib/model/plan/capacity.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
 import {
@@ -50,17 +52,18 @@ describe("the table of BOM tiers", () => {
     }
   );
 
-  test("shows the added cost of enabling a disabled BOM tier", () => {
-    const enabled = plan({clusters: 60, ...etcd?.input}, onprem);
-    expect(etcd?.added?.month).toBeCloseTo((enabled.cost?.month.plan ?? 0) - (planned.cost?.month.plan ?? 0), 2);
+  test("shows the added hardware of enabling a disabled BOM tier", () => {
+    const countVcpu = (input: ScenarioInput) =>
+      plan({clusters: 60, ...input}, onprem).provisioned?.totals.vcpu.plan ?? 0;
+    expect(etcd?.added?.vcpu).toBe(countVcpu(etcd?.input ?? {}) - countVcpu({}));
+    expect(etcd?.added?.nodes).toBe(3);
   });
 
   test("shows no added cost for optional BOM tiers that fit on the planned servers", () => {
-    const optional = listDisabledOptionalBomTiers(
-      plan({clusters: 40, hosts: "new", serverSize: "64-cores"}, onprem),
-      onprem
-    );
-    expect(optional.map(({added}) => added.month)).toEqual([0, 0, 0, 0, 0]);
+    const input = {clusters: 40, hosts: "new", serverSize: "64-cores", growthPercent: 0} as const;
+    const forecast = forecastGrowth(input, onprem, "2026-11-22");
+    const optional = listDisabledOptionalBomTiers(forecast.plan, onprem);
+    expect(optional.map((tier) => priceTier(tier, forecast).amortizedChange)).toEqual([0, 0, 0, 0, 0]);
   });
 
   test("shows the vCPU and memory that enabling a tier would use on the planned servers", () => {

@@ -52,6 +52,8 @@ export interface BomLine extends BomCosts, EtcdDiskTargets {
    * priced".
    */
   readonly item: string;
+  /** It is present if the price book has no machine for the line. */
+  readonly isUnpriced?: true;
   /** The number of VMs, which is 0 for object storage and services. */
   readonly quantity: number;
   /** The part of `quantity` that the user already has. It is absent if the plan starts without any nodes. */
@@ -207,6 +209,7 @@ function describeLine(line: PlanBomLine, plan: Plan): Omit<BomLine, BomCostColum
     role: line.role,
     component: line.component,
     item: describeOrderedItem(line, machines, plan),
+    ...(!machines && !line.objectTB && hasTargets && {isUnpriced: true}),
     quantity: machines?.count.plan ?? 0,
     vcpu: machines?.vcpu.plan ?? 0,
     memoryGiB: machines?.memoryGiB.plan ?? 0,

@@ -7,7 +7,7 @@ import {listHostingChoices} from "../../../../src/lib/analyses/designs/candidate
 import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
 import {compareLayouts} from "../../../../src/lib/analyses/designs/comparison.js";
 import {
-  describeTierPrice,
+  priceTier,
   offerBomTiers,
   offerCanary,
   offerOtherMetricsStore
@@ -127,7 +127,7 @@ describe.each(Object.entries(fleets))("the offers for %s", (_, query) => {
   test("optional tiers cost what the terminal report and the order list show", () => {
     for (const tier of listDisabledOptionalBomTiers(plan(input, priced), priced))
       if (tier.id !== "object-storage")
-        expectPrice(describeTierPrice(tier, forecastGrowth(input, priced, today)), input, tier.input);
+        expectPrice(priceTier(tier, forecastGrowth(input, priced, today)).price, input, tier.input);
   });
 
   test("failover and sizing for the P90 cost what is shown", () => {

@@ -40,15 +40,24 @@ describe("growth forecast", () => {
     ]
   ];
 
-  test("gives each month at least the nodes that a new plan for its fleet would have", () => {
-    const input = {clusters: 100, growthPercent: 60, horizon: 24};
-    for (const {
-      fleet: {clusters, machines},
-      period
-    } of forecastGrowth(input, onprem, TODAY).months)
-      expect(period.plan.totals.memoryGiB.plan).toBeGreaterThanOrEqual(
-        plan({clusters, machines}, onprem).totals.memoryGiB.plan
-      );
+  test.each(cases)("sizes each period of %j for its largest fleet, and no larger", (scenario, growth) => {
+    const input = {...scenario, ...growth};
+    const {months, periods} = forecastGrowth(input, onprem, TODAY);
+    expect(months).toHaveLength((growth.horizon ?? 0) + 1);
+
+    for (const {start, end, plan: held} of periods) {
+      const {clusters, machines} = months[end]?.fleet ?? {};
+      expect(held.scenario).toMatchObject({clusters, machines});
+
+      // A new plan on the same management clusters is the least that carries this fleet.
+      const fresh = plan(held.scenario, onprem, {placement: held.design.subfleets});
+      for (const resource of ["vcpu", "memoryGiB"] as const) {
+        const ratio = (held.provisioned?.totals[resource].plan ?? 0) / (fresh.provisioned?.totals[resource].plan ?? 0);
+        // Running pools keep their node size, which costs at most a quarter more than replacing them.
+        expect(ratio, `${resource} from month ${start}`).toBeLessThanOrEqual(1.25);
+      }
+      expect(held.evaluation.violations.pools).toEqual([]);
+    }
   });
 
   /** A limit is tight from this utilization, given the default headroom of 20%. */

@@ -41,11 +41,16 @@ describe("Prometheus scrape configuration", () => {
   });
 
   test("passes the operator's monitor schemas for every plan", () => {
-    for (const {context} of everyCase())
-      for (const {path, text} of generateControllerMonitors(context)) {
-        if (path.endsWith("pod-monitor.yaml")) new PodMonitor(parse(text)).validate();
-        if (path.endsWith("service-monitor.yaml")) new ServiceMonitor(parse(text)).validate();
-      }
+    const objects = [...everyCase()].flatMap(({context}) =>
+      generateControllerMonitors(context).flatMap(({text}) =>
+        parseAllDocuments(text).map((document) => document.toJS())
+      )
+    );
+    for (const Monitor of [PodMonitor, ServiceMonitor]) {
+      const monitors = objects.filter(({kind}) => kind === Monitor.kind);
+      expect(monitors.length, Monitor.kind).toBeGreaterThan(0);
+      for (const monitor of monitors) new Monitor(monitor).validate();
+    }
   });
 
   test("uses a PodMonitor from Cluster API v1.6 on, and a ServiceMonitor for CAPX", () => {

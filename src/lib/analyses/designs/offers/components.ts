@@ -6,7 +6,7 @@ import type {Catalog} from "../../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../../inputs/scenario/fields.js";
 import {replan} from "../../../model/plan/bom-plan.js";
 import {plan} from "../../../model/plan/plan.js";
-import {type DisabledOptionalBomTier, describeHardwareChange, diffPlans} from "../../../notices/tiers.js";
+import {type DisabledOptionalBomTier, describeHardwareChange, diffHardware} from "../../../notices/tiers.js";
 import {buildBom, getBomTierName} from "../../bom/bom.js";
 import {getBomTierToggleState, switchableBomTierIds} from "../../bom/switches.js";
 import {forecastGrowth, type GrowthForecast} from "../../growth/forecast.js";
@@ -26,17 +26,20 @@ export function offerBomTiers(input: ScenarioInput, catalog: Catalog, today: str
     if (offer.changesCost) return offer;
 
     // A tier that costs nothing still uses hardware.
-    const added = diffPlans(planned, replan(planned, changes, catalog));
+    const added = diffHardware(planned, replan(planned, changes, catalog));
     const hardware = describeHardwareChange({...added, nodes: 0}, catalog);
     return {...offer, note: formatMessage(catalog, "added-using", {hardware})};
   });
 }
 
 /** Returns the price of a tier's switch for a report. The metrics bucket is part of the price of Thanos. */
-export function describeTierPrice({id, input}: DisabledOptionalBomTier, {growth, catalog}: GrowthForecast): string {
+export function priceTier(
+  {id, input}: DisabledOptionalBomTier,
+  {growth, catalog}: GrowthForecast
+): Pick<Offer, "price" | "amortizedChange"> {
   return id === "object-storage"
-    ? formatMessage(catalog, "added-with", {tier: getBomTierName("thanos")})
-    : priceOffer(growth.scenario, input, catalog, growth.today).price;
+    ? {price: formatMessage(catalog, "added-with", {tier: getBomTierName("thanos")}), amortizedChange: 0}
+    : priceOffer(growth.scenario, input, catalog, growth.today);
 }
 
 /**
