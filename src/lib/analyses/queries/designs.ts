@@ -13,6 +13,7 @@ import type {Offer} from "../designs/offers/offer.js";
 import {offerCheaperDesign} from "../designs/offers/recommendation.js";
 import {findWaysToSave, type WaysToSave} from "../designs/offers/savings.js";
 import {searchDesignsInSteps} from "../designs/search.js";
+import {runPart} from "../designs/steps.js";
 import type {Context} from "./context.js";
 
 const getFleets = memoize((catalog: Catalog) =>
@@ -31,8 +32,8 @@ export async function findCheaperDesign(context: Context): Promise<Offer | null>
 
 export async function listSavings(context: Context): Promise<WaysToSave> {
   const fleet = getFleet(context);
-  const {designs} = await context.inSteps(searchDesignsInSteps(fleet));
-  return context.inSteps(findWaysToSave(fleet, designs));
+  const {designs} = await context.inSteps(runPart(searchDesignsInSteps(fleet), 0, 0.5));
+  return context.inSteps(runPart(findWaysToSave(fleet, designs), 0.5, 1));
 }
 
 /** How the plan on screen measures up to the requirements. Its misses have their exact months. */

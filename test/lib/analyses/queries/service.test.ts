@@ -120,16 +120,9 @@ describe("the Web Worker's query service", () => {
     });
 
     expect(fractions.length).toBeGreaterThan(3);
-    expect(fractions.at(-1)).toBeLessThanOrEqual(1);
-    expect(structuredClone(answer)).toEqual(answer);
-  });
-
-  test("reports increasing progress during a design search", async () => {
-    const fractions: number[] = [];
-    await createService().answer({...setting, name: "savings"}, async (fraction) => void fractions.push(fraction));
-    expect(new Set(fractions).size).toBeGreaterThan(2);
     expect(fractions).toEqual(fractions.toSorted((a, b) => a - b));
     expect(fractions.at(-1)).toBeLessThanOrEqual(1);
+    expect(structuredClone(answer)).toEqual(answer);
   });
 
   test("ends a design search when the progress listener rejects", async () => {
