@@ -7,7 +7,8 @@ import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {scalingGuideTierIds} from "../lib/inputs/catalog/vocabulary.js";
 import {scaleTierPresets} from "../lib/inputs/scenario/scale-tiers.js";
 import {findNumericPerformanceTarget} from "../lib/model/demand/targets.js";
-import {type Plan, plan} from "../lib/model/plan/plan.js";
+import {planBom} from "../lib/model/plan/bom-plan.js";
+import type {Plan} from "../lib/model/plan/plan.js";
 import {describeInfeasibilityOrExceededLimit} from "../lib/notices/summary.js";
 
 const methods = ["demand", "guide"] as const;
@@ -51,7 +52,7 @@ type Line = Record<"quantity" | "vcpu" | "memoryGiB" | "diskGiB" | "objectTB", n
  */
 export function buildScaleTierTable(catalog: Catalog): ScaleTierCostRow[] {
   const plans = scaleTierPresets.flatMap(({id, input}) =>
-    methods.map((method) => ({tier: id, method, planned: plan({...input, basis: method}, catalog)}))
+    methods.map((method) => ({tier: id, method, planned: planBom({...input, basis: method}, catalog)}))
   );
 
   const lines = plans.flatMap(({tier, method, planned}) =>

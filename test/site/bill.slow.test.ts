@@ -152,10 +152,10 @@ describe("BOM page downloads", () => {
     expect(upfront).toBeGreaterThan(0);
     expectRoundedSum(await readUpfront("#lines table"), upfront);
 
-    await page.getByRole("button", {name: /^First order/}).click();
+    await page.getByRole("button", {name: "Size for growth"}).click();
     await page
       .locator(".lead")
-      .getByText(/First order/)
+      .getByText(/Sized for growth/)
       .waitFor();
     expectRoundedSum(await readUpfront("#lines table"), upfront);
   });

@@ -42,7 +42,7 @@ describe("the BOM page", () => {
     const distinct = rows.filter((row) => ["", "mc1"].includes(row["Management cluster"] ?? "") && !row["Order unit"]);
     expect(await page.locator("#lines tbody tr").count()).toBe(distinct.length);
     expect(await totalsOnScreen(page)).toEqual(totalsInFile(csv));
-    expect(csv).toBe(await cliBom(xlFlags));
+    expect(csv).toBe(await cliBom(`${xlFlags} --sized-for first-order`));
     expect(await countWrappedRows(page)).toBe(0);
 
     await page.getByRole("button", {name: /^First order \(covers growth to/}).click();

@@ -57,12 +57,12 @@ describe("Plan your fleet", () => {
       await page.keyboard.type(text);
       await page.keyboard.press("Tab");
     }
-    await result(page).toMatch(/^Required today: 3 VMs, 24 vCPU, \$\d+\/month$/);
+    await result(page).toMatch(/^3 VMs, 24 vCPU, \$\d+\/month$/);
     const [cost = ""] = /\$\d+/.exec((await dialog(page).textContent()) ?? "") ?? [];
     expect(await select(page, "Managed with").locator(":checked").textContent()).toContain("Argo CD");
     await button(page, "Show my plan").press("Enter");
 
-    await inAddress(page).toEqual({clusters: "45", machines: "600", provider: "vsphere"});
+    await inAddress(page).toEqual({clusters: "45", machines: "600", provider: "vsphere", sizedFor: "first-order"});
     await expect.poll(() => readHeadline(page)).toMatch(/^45 clusters/);
     expect(await page.locator("h1:focus").count()).toBe(1);
     expect(await page.locator(".key-figures").textContent()).toContain(cost);
@@ -138,6 +138,7 @@ describe("Plan your fleet", () => {
     await button(page, "Show my plan").click();
     await inAddress(page).toEqual({
       provider: "aws",
+      sizedFor: "first-order",
       regions: expect.any(String),
       classes: expect.stringContaining("shop")
     });

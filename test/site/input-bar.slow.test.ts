@@ -154,7 +154,7 @@ describe("the input bar", () => {
     await page.getByLabel("Scenario file").setInputFiles(file);
     await expect.poll(() => readHeadline(page)).toContain("1,200 clusters");
     await chooseFromFileMenu(page, "Reset all settings");
-    await inAddress(page).toEqual({});
+    await inAddress(page).toEqual({sizedFor: "first-order"});
     expect(problems).toEqual([]);
   });
 

@@ -103,7 +103,7 @@ describe("recovery without a reload", () => {
     const {page} = await visit("?clusters=300");
     await page.context().route(/architecture-svg|\/panel\./, (route) => route.abort());
     await page.getByRole("button", {name: "Download SVG: architecture"}).click();
-    await page.locator(".unloaded").waitFor();
+    await page.getByText("Download failed").waitFor();
     await page.getByRole("button", {name: "Settings", exact: true}).click();
     await page.getByText("The settings could not be loaded").waitFor();
 

@@ -6,7 +6,7 @@ import {revealAllSections} from "./rendering.js";
 
 const fleet = "clusters=300&machines=6000&provider=vsphere&clustersPercent=60";
 const plans = {
-  new: `${fleet}&centraliseMetrics=true`,
+  new: `${fleet}&centraliseMetrics=true&sizedFor=first-order`,
   locked: `${fleet}&pools=control-plane%3D3:8x32,platform%3D6:8x32&lockHardware=true`,
   existing: `${fleet}&ownNodes=controlPlanes:3,controlPlaneVcpu:8,controlPlaneGiB:32,workers:6,workerVcpu:8,workerGiB:32`,
   server: `${fleet}&centraliseMetrics=true&hosts=new`

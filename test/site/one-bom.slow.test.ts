@@ -100,7 +100,7 @@ describe("a download right after a change", () => {
       .first()
       .evaluate((button: HTMLElement) => {
         const slider = document.querySelector("input[type=range]") as HTMLInputElement;
-        slider.valueAsNumber += 0.12 * (Number(slider.max) - Number(slider.min));
+        slider.valueAsNumber += 0.25 * (Number(slider.max) - Number(slider.min));
         slider.dispatchEvent(new Event("input", {bubbles: true}));
         button.click();
       });

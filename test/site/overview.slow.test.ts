@@ -36,12 +36,12 @@ describe("the Overview page", () => {
     expect(problems).toEqual([]);
   });
 
-  test("leads with one sentence, and has no warning for the example or the default plan", async () => {
+  test("leads with what it is sized for and one reason, and has no warning for the example or the default plan", async () => {
     for (const query of ["", "?clusters=60"]) {
       const {page} = await visit(query);
       await revealSection(page, "details");
 
-      expect(await textOf(page, ".lead")).toMatch(/^[^.]+(\.\d[^.]+)?\.$/);
+      expect(await textOf(page, ".lead")).toMatch(/^Sized for [^.]+\. [^.]+(\.\d[^.]+)?\.\s*(Size for growth)?$/);
       // The design options state what the alternatives give up.
       expect(await page.locator(".warning:not(#layouts *), .level-warning").allTextContents()).toEqual([]);
     }

@@ -1,4 +1,4 @@
-import {csvParse, sum} from "d3";
+import {csvParse} from "d3";
 import {describe, expect, test} from "vitest";
 import {fioFile, fioJob} from "../operations/health-check/fio-results.js";
 import {headroom} from "../support/headroom.js";
@@ -22,19 +22,17 @@ describe("the IOPS and network page", () => {
     expect(problems).toEqual([]);
   });
 
-  test("shows and explains the end of the forecast", async () => {
-    const {page, problems} = await visit(`pages/targets${QUERY}`);
+  test("gives the targets at the end of the forecast in one column", async () => {
+    const {page, problems} = await visit("pages/targets?clusters=60&platform=rancher&provider=vsphere&hosts=new");
     const rows = parseWithoutDates(await downloadText(page, "Export CSV: storage"));
-    const general = rows.filter(
-      (row) => row.Period === "End of forecast" && row.Region === "us-west" && row["Storage class"] === "General SSD"
+    const [today, later] = ["Today", "End of forecast"].map((period) =>
+      Number(rows.find((row) => row.Period === period && row["Pass criteria"])?.["Min. write IOPS per disk"])
     );
-    const volumes = general.filter((row) => row["Volume type"] === general[0]?.["Volume type"]);
-    const capacity = `${sum(volumes, (row) => Number(row["Disk capacity (GiB)"])).toLocaleString("en-US")} GiB`;
 
-    await page.getByRole("button", {name: "End of forecast"}).click();
-    await page.getByRole("heading", {level: 1, name: /in January 2031$/}).waitFor();
-    await page.locator("#storage").getByRole("button", {name: capacity, exact: true}).click();
-    await page.getByRole("heading", {name: `Why ${capacity}?`}).waitFor();
+    expect(later).toBeGreaterThan(today ?? Infinity);
+    await expect
+      .poll(() => page.locator("#disks tbody tr").first().locator("[data-label^=By]").textContent())
+      .toContain(`${later?.toLocaleString("en-US")} IOPS`);
     expect(problems).toEqual([]);
   });
 

@@ -14,8 +14,7 @@ import {type ScaleTierPreset, scaleTierPresets} from "../../lib/inputs/scenario/
 import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
 import {getScaleTierRow} from "../../lib/model/base/guide.js";
 import {resolvePlatformId} from "../../lib/model/demand/platform.js";
-import {getTodaysTier} from "../../lib/model/plan/bom-plan.js";
-import {plan} from "../../lib/model/plan/plan.js";
+import {getTodaysTier, planBom} from "../../lib/model/plan/bom-plan.js";
 import {createButton, type ElementChild, el} from "../dom.js";
 import {registerReadOnlyPlan} from "../explain.js";
 import {replaceScenarioAndResetBaseline} from "../page-scenario.js";
@@ -153,7 +152,7 @@ function explainableFigure(
   const element = el("span", {"data-plan": name}, renderExplainableNumber(sizing[key], path, format));
   element.addEventListener("click", () =>
     registerReadOnlyPlan(
-      plan({...preset.input, basis: sizing.method}, catalog),
+      planBom({...preset.input, basis: sizing.method}, catalog),
       catalog,
       name,
       explainPlanOrBomNumberAtPath

@@ -270,7 +270,7 @@ function costSection(plan: Plan, catalog: Catalog, forecast: GrowthForecastWithP
 }
 
 function closestLimitsSection(forecast: GrowthForecastWithP90Budget): string {
-  const {rows} = forecastRemainingCapacity(forecast);
+  const {rows} = forecastRemainingCapacity(forecast, getBomRunway(forecast));
   const table = formatFirstBottlenecksTable(rows, forecast.months.at(-1)?.fleet.date);
   return formatTitledSection(FIRST_BOTTLENECKS_TITLE, table, formatFirstBottlenecksNotes(rows));
 }

@@ -3,6 +3,7 @@
 import {forecastRemainingCapacity, type ResourceHeadroomRow} from "./capacity-table.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {LimitUtilizationTimeline} from "./limit-timelines.js";
+import {getBomRunway} from "./runway.js";
 
 /** One forecast month as the site's Limits page shows it: fleet size and limit utilization. */
 export interface MonthlyLimitUtilization {
@@ -56,5 +57,5 @@ export function buildLimitUtilizationForecast(forecast: GrowthForecast): LimitUt
     })
   );
 
-  return {months, limits, resources: forecastRemainingCapacity(forecast).rows};
+  return {months, limits, resources: forecastRemainingCapacity(forecast, getBomRunway(forecast)).rows};
 }

@@ -7,10 +7,10 @@ import {listHostingChoices} from "../../../../src/lib/analyses/designs/candidate
 import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
 import {compareLayouts} from "../../../../src/lib/analyses/designs/comparison.js";
 import {
-  priceTier,
   offerBomTiers,
   offerCanary,
-  offerOtherMetricsStore
+  offerOtherMetricsStore,
+  priceTier
 } from "../../../../src/lib/analyses/designs/offers/components.js";
 import {
   answerLayoutQuestions,
