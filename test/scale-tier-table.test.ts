@@ -3,7 +3,7 @@ import {buildScaleTierTable} from "../src/data/scale-tier-table.js";
 import {buildBom} from "../src/lib/analyses/bom/bom.js";
 import {sumBomLines} from "../src/lib/analyses/bom/groups.js";
 import {scaleTierPresets} from "../src/lib/inputs/scenario/scale-tiers.js";
-import {plan} from "../src/lib/model/plan/plan.js";
+import {planBom} from "../src/lib/model/plan/bom-plan.js";
 import {pricedCatalog, catalog as unpriced} from "./support/library.js";
 
 const catalog = await pricedCatalog("onprem");
@@ -17,7 +17,7 @@ describe("buildScaleTierTable", () => {
 
   test.each(rows)("matches the plan's BOM for scale tier $tier with sizing method $method", (row) => {
     const preset = scaleTierPresets.find(({id}) => id === row.tier);
-    const planned = plan({...preset?.input, basis: row.method}, catalog);
+    const planned = planBom({...preset?.input, basis: row.method}, catalog);
     expect(row).toMatchObject({
       ...sumBomLines(buildBom(planned).lines),
       managementClusters: planned.management.clusters
