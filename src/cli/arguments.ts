@@ -348,8 +348,8 @@ function findConflict(command: ParsedCommand): string | undefined {
   const mismatch = implied.find((entry) => entry.format !== format);
   if (mismatch) return `${mismatch.flag} requires --format ${mismatch.format}`;
 
-  if (command.columns && !(command.lists?.classes ?? command.lists?.ownHosts ?? command.lists?.vmSizes ?? command.book))
-    return "--columns requires a file for --classes, --existing-hosts, --vm-sizes or --price-file";
+  if (command.columns && !(command.lists ?? command.book))
+    return "--columns requires a file for --classes, --existing-hosts, --vm-sizes, --milestones or --price-file";
   if (out === "") return `--out requires a ${name === "config" ? "directory" : "file"} name`;
   if (force && out === undefined && job === undefined) return "--force requires --out";
   return conflictChecks[name]?.(command);

@@ -1,7 +1,7 @@
 // Declares what CLI commands return, and the interface through which they reach files, the network and the clock.
 // src/cli.ts implements that interface, which keeps src/lib free of I/O.
 
-import type {InventoryImportLookupTables} from "../importers/list.js";
+import type {InventoryImportLookupTables} from "../importers/messages.js";
 import type {SweepFormat, SweepRunInputs} from "../lib/analyses/sweep/rows.js";
 import type {DecodedTableText} from "../lib/common/text/files.js";
 import type {TableParseOptions} from "../lib/common/text/tables.js";

@@ -115,7 +115,7 @@ export const cliFlagDefinitions = {
     PRICED_COMMANDS
   )`Custom price book as a CSV or Excel file, in the format that the Cost page exports.`,
   columns: defineFlag(parseColumnMapping, "LIST", `${SINGLE_SCENARIO_COMMANDS} compare`)`
-    Correct the column mapping of an imported cluster list, host list, VM size list or quote, as HEADING=FIELD pairs such as
+    Correct the column mapping of an imported list or quote, as HEADING=FIELD pairs such as
     "Site=name,Size=workers,Status=ignore".`,
   confirmPrices: defineFlag(splitCommaSeparatedList, "LIST", `${SINGLE_SCENARIO_COMMANDS} compare`)`
     Suppress the warning for custom prices that differ from the built-in price by a factor of 100 or more.

@@ -2,12 +2,8 @@
 
 import {sort} from "d3-array";
 import {normalizeColumnHeading} from "../importers/column-mapping.js";
-import {describeInventoryFormatAndColumns} from "../importers/list.js";
-import {
-  getTableParseOptionsForField,
-  type ImportableScenarioFieldKey,
-  importScenarioFieldFromFile
-} from "../importers/lists.js";
+import {buildInventoryParseOptions, describeInventoryFormatAndColumns} from "../importers/list.js";
+import {type ImportableScenarioFieldKey, importScenarioFieldFromFile} from "../importers/lists.js";
 import {getErrorMessage} from "../lib/common/text/parse.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
@@ -35,7 +31,7 @@ export async function importScenarioListsFromFiles(
     try {
       const contents = await files.readTable(
         file,
-        getTableParseOptionsForField(key, files.loadOperationsTables(), options)
+        buildInventoryParseOptions(key, files.loadOperationsTables(), options)
       );
       const {
         input: imported,
@@ -43,10 +39,9 @@ export async function importScenarioListsFromFiles(
         notes,
         totals
       } = importScenarioFieldFromFile(key, contents, files.loadOperationsTables(), options);
-      const summary = layout ? [...describeInventoryFormatAndColumns(layout), ...notes, `total: ${totals}`] : notes;
+      const summary = [...describeInventoryFormatAndColumns(layout), ...notes, `total: ${totals}`];
       for (const line of summary) files.log(`${label}: ${line}`);
-      for (const {heading, field} of layout?.columns ?? [])
-        appliedPairs.add(`${normalizeColumnHeading(heading)}=${field}`);
+      for (const {heading, field} of layout.columns) appliedPairs.add(`${normalizeColumnHeading(heading)}=${field}`);
       Object.assign(input, imported);
     } catch (error) {
       throw new Error(`${label}: ${getErrorMessage(error).replaceAll("\n", "; ")}`);

@@ -324,8 +324,9 @@ async function readCustomBook(
   files: CliEnvironment
 ): Promise<PriceBook> {
   const {readTable: table, log} = files;
-  const {buildPriceTableParseOptions, mayBeVendorQuote, parseVendorQuote, serverPriceIds, toPriceOverrides} =
-    await import("../importers/quote.js");
+  const {buildPriceTableParseOptions, parseVendorQuote, serverPriceIds, toPriceOverrides} = await import(
+    "../importers/quote.js"
+  );
   const {describeInventoryFormatAndColumns} = await import("../importers/list.js");
   const {text, notes} = await table(file, buildPriceTableParseOptions(files.loadOperationsTables(), options));
 
@@ -343,17 +344,7 @@ async function readCustomBook(
     );
   }
 
-  const loadPrices = () => {
-    try {
-      return loadCustomPriceBook(text, builtIn, {name: file});
-    } catch (error) {
-      if (!mayBeVendorQuote(text, files.loadOperationsTables())) throw error;
-      throw new Error(
-        `${getErrorMessage(error).replace(/\.$/, "")}. If the file is a vendor quote, map its columns (--columns "Part=name,Amount=price")`
-      );
-    }
-  };
-  const {book, ignoredColumns} = loadPrices();
+  const {book, ignoredColumns} = loadCustomPriceBook(text, builtIn, {name: file});
   const columns = formatList(ignoredColumns.map((column) => JSON.stringify(column)));
   for (const note of notes) log(`${flag} ${file}: ${note}`);
   if (columns) log(`${flag} ${file}: ignored unknown ${ignoredColumns.length === 1 ? "column" : "columns"} ${columns}`);

@@ -27,11 +27,10 @@ export interface FileImportAwaitingConfirmation {
 
 export interface ImportPreviewOptions {
   readonly fileName: string;
-  /**
-   * The kind of file, such as a vendor quote, which determines the fields that users can map its columns to. Pass
-   * `undefined` to hide the column mapping.
-   */
-  readonly list: InventoryFileKind | undefined;
+  /** The kind of file, such as a vendor quote, which determines the fields that users can map its columns to. */
+  readonly list: InventoryFileKind;
+  /** Whether to apply the import without the dialog if it has no notes. */
+  readonly skipsIfClear?: boolean;
   readonly applyLabel: string;
   /** Parses the file for the preview, using the user's heading-to-field mapping. Throws if the file is invalid. */
   readonly read: (columns: FieldIdByColumnHeading) => FileImportAwaitingConfirmation;
@@ -44,7 +43,8 @@ export interface ImportPreviewOptions {
  *
  * @throws Error if the file is so malformed that it has no columns to show
  */
-export function openImportPreview({fileName, list, applyLabel, read, inspect}: ImportPreviewOptions): void {
+export function openImportPreview(options: ImportPreviewOptions): void {
+  const {fileName, list, skipsIfClear, applyLabel, read, inspect} = options;
   let corrections: FieldIdByColumnHeading = {};
   let pending: FileImportAwaitingConfirmation | undefined;
 
@@ -56,10 +56,11 @@ export function openImportPreview({fileName, list, applyLabel, read, inspect}: I
     <div class="row">${applyButton}<button type="button" onclick=${() => dialog.close()}>Cancel</button></div></dialog>`;
 
   const showError = (error: unknown) => {
-    const message = getErrorMessage(error).replace(/ \(--(?:columns ".*"|currency)\)/, "");
     pending = undefined;
     applyButton.disabled = true;
-    result.replaceChildren(html`<p class="message">${fileName}: ${message}. No settings were changed.</p>`);
+    result.replaceChildren(
+      html`<p class="message">${fileName}: ${omitFlags(getErrorMessage(error))}. No settings were changed.</p>`
+    );
   };
   const correctColumn = (heading: string, field: string) => {
     corrections = {...corrections, [heading]: field};
@@ -70,7 +71,7 @@ export function openImportPreview({fileName, list, applyLabel, read, inspect}: I
     try {
       pending = read(corrections);
       applyButton.disabled = !pending.apply;
-      const notes = pending.notes.map((note) => html`<li>${upperFirst(note)}.</li>`);
+      const notes = pending.notes.map((note) => html`<li>${upperFirst(omitFlags(note))}.</li>`);
       result.replaceChildren(
         html`<p><strong>${pending.totals}</strong></p>`,
         pending.form ?? "",
@@ -80,7 +81,7 @@ export function openImportPreview({fileName, list, applyLabel, read, inspect}: I
       showError(error);
     }
     const layout = pending?.layout ?? inspect(corrections);
-    mapping.replaceChildren(list && layout?.columns.length ? renderColumnMapping(layout, list, correctColumn) : "");
+    mapping.replaceChildren(layout?.columns.length ? renderColumnMapping(layout, list, correctColumn) : "");
   };
 
   applyButton.addEventListener("click", () => {
@@ -95,9 +96,16 @@ export function openImportPreview({fileName, list, applyLabel, read, inspect}: I
   dialog.addEventListener("close", () => dialog.remove());
 
   update();
+  if (skipsIfClear && pending?.apply && !pending.notes.length) {
+    pending.apply();
+    return;
+  }
   document.body.append(dialog);
   dialog.showModal();
 }
+
+/** Removes the CLI's way to follow a message's advice. */
+const omitFlags = (message: string) => message.replace(/ \(--(?:columns ".*"|currency)\)/, "");
 
 const MAX_EXAMPLE_LENGTH = 40;
 

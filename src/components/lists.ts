@@ -2,8 +2,8 @@
 
 import {FileAttachment} from "observablehq:stdlib";
 import {html} from "htl";
-import type {InventoryImportLookupTables} from "../importers/list.js";
 import type {ImportableScenarioFieldKey} from "../importers/lists.js";
+import type {InventoryImportLookupTables} from "../importers/messages.js";
 import {getErrorMessage} from "../lib/common/text/parse.js";
 import {type ScenarioInput, scenarioFields} from "../lib/inputs/scenario/fields.js";
 import {ACCEPTED_SPREADSHEET_FILE_TYPES, createFilePickerButton, readUploadedBytes} from "./files.js";
@@ -27,11 +27,12 @@ export function addFileImportButton(
   let lastValue = "";
   let scenarioInput: ScenarioInput = {};
 
-  const importFile = async (file: File) => {
+  /** Reads a file, and opens its preview. A pasted table that leaves nothing to review is applied at once. */
+  const importFile = async (file: File, isPasted = false) => {
     try {
       const [
-        {getTableParseOptionsForField, importScenarioFieldFromFile},
-        {detectInventoryFormatAndColumns},
+        {importScenarioFieldFromFile},
+        {buildInventoryParseOptions, detectInventoryFormatAndColumns},
         {decodeTableFile},
         {openImportPreview},
         tables
@@ -42,15 +43,15 @@ export function addFileImportButton(
         import("./import-preview.js"),
         loadInventoryImportTables()
       ]);
-      const contents = await decodeTableFile(await readUploadedBytes(file), getTableParseOptionsForField(key, tables));
-      const list = key === "milestones" ? undefined : key;
+      const contents = await decodeTableFile(await readUploadedBytes(file), buildInventoryParseOptions(key, tables));
 
       message.replaceChildren();
       openImportPreview({
         fileName: file.name,
-        list,
+        list: key,
         applyLabel: "Import",
-        inspect: (columns) => list && detectInventoryFormatAndColumns(contents.text, list, tables, {columns}).layout,
+        skipsIfClear: isPasted,
+        inspect: (columns) => detectInventoryFormatAndColumns(contents.text, key, tables, {columns}).layout,
         read(columns) {
           const imported = importScenarioFieldFromFile(key, contents, tables, {columns, scenario: scenarioInput});
           const applyImport = () => {
@@ -68,6 +69,14 @@ export function addFileImportButton(
     }
   };
 
+  if (key === "milestones")
+    input.addEventListener("paste", (event) => {
+      const pasted = event.clipboardData?.getData("text/plain") ?? "";
+      if (!/[\t\n]/.test(pasted.trim())) return;
+      event.preventDefault();
+      importFile(new File([pasted], "pasted table"), true);
+    });
+
   const show: ScenarioFieldControl["show"] = (context) => {
     const {scenario} = context;
     // The site always shows a provider, even if it is the default.
@@ -80,10 +89,8 @@ export function addFileImportButton(
   const importButton = createFilePickerButton(
     text,
     `${scenarioFields[key].label} file`,
-    importFile,
-    key === "milestones"
-      ? `${ACCEPTED_SPREADSHEET_FILE_TYPES},.md`
-      : `${ACCEPTED_SPREADSHEET_FILE_TYPES},.json,.yaml,.yml,.md`
+    (file) => importFile(file),
+    `${ACCEPTED_SPREADSHEET_FILE_TYPES},.json,.yaml,.yml,.md`
   );
   return Object.assign(html`<div class="listed">${input}${importButton}${message}</div>`, {show});
 }

@@ -13,7 +13,7 @@ import {
   normalizeRegionProviders
 } from "../lib/inputs/scenario/region-providers.js";
 import type {ImportedClusterProfile} from "./cluster-rows.js";
-import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "./list.js";
+import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "./messages.js";
 import {recognizeProvider} from "./provider-names.js";
 
 /** Matches the letter that makes a region of AWS or Google Cloud a zone, as in us-east-1a or europe-west4-b. */

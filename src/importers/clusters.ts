@@ -8,14 +8,8 @@ import {type ClusterProfileNumericField, sumClustersAndMachinesInProfiles} from 
 import {deriveRegions, describeProviders} from "./cluster-regions.js";
 import {convertRowsToClusterProfiles, getSelfManagedControlPlaneMachines} from "./cluster-rows.js";
 import {mergeClusterProfiles} from "./grouping.js";
-import {
-  formatInventoryImportMessage,
-  type InventoryImportLookupTables,
-  type InventoryImportOptions,
-  type InventoryImportResult,
-  listQuotedRowNames,
-  parseInventoryTable
-} from "./list.js";
+import {type InventoryImportOptions, type InventoryImportResult, parseInventoryTable} from "./list.js";
+import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "./messages.js";
 
 /**
  * Parses a table with one row per cluster, or per group of same-size clusters, into cluster profiles. It also returns

@@ -1,5 +1,5 @@
-// Maps the headings of an imported list to fields. The user's corrections take precedence over the detected tool's
-// columns, which take precedence over the common headings in data/lists/headings.csv.
+// Maps the headings of an imported list to fields. The user's corrections come first, followed by what the cells show,
+// the detected tool's columns, the common headings in data/lists/headings.csv and their variants.
 
 import {least} from "d3-array";
 import type {OperationsTables} from "../lib/inputs/catalog/tables.js";
@@ -10,6 +10,7 @@ import {
   inventoryFieldsByFileKind,
   requiredInventoryFieldsByFileKind
 } from "./fields.js";
+import {generalizeQuoteHeading, matchHardwareHeading} from "./heading-variants.js";
 import {stripCurrencyCodesAndSymbols} from "./quote-currency.js";
 import {type InventoryToolOutputFormat, toolOutputFormatsByFileKind} from "./tool-formats.js";
 
@@ -19,6 +20,8 @@ export interface ColumnToFieldMapping {
   readonly index: number;
   /** The ID of the field that the column supplies, such as "workers", or "ignore" if the column is unused. */
   readonly field: string;
+  /** Whether the user or the tool's format chose the field, even if it is "ignore". */
+  readonly isExplicit: boolean;
   /**
    * The winning column, if this column is ignored because both map to the same field. `isTie` is true if the two
    * headings match the field equally well.
@@ -44,18 +47,23 @@ const toLooseKey = (heading: string) => heading.toLowerCase().replace(/[^\p{L}#%
 export const toStandardUnitFieldId = (list: InventoryFileKind, field: string): string =>
   inventoryFieldsByFileKind[list][field]?.convertsTo ?? field;
 
-const USER_RANK = -2;
+export const countMappedColumns = ({columns}: HeaderRowFieldMapping): number =>
+  columns.filter(({field}) => field !== IGNORE_COLUMN).length;
+
+const USER_RANK = -3;
+const INFERRED_RANK = -2;
 const TOOL_RANK = -1;
 const MAX_COLUMNS = 1_000;
 
 /**
  * Creates a function that matches each heading in an imported table's header row to a field, such as "workers". The
- * user's `corrections` take precedence over `knownHeadings`.
+ * user's `corrections` take precedence over the fields that were `inferred` from the cells, and both over `knownHeadings`.
  */
 export function createHeadingToFieldMapper(
   list: InventoryFileKind,
   knownHeadings: OperationsTables["headings"],
-  corrections: FieldIdByColumnHeading = {}
+  corrections: FieldIdByColumnHeading = {},
+  inferred: FieldIdByColumnHeading = {}
 ): (cells: readonly string[]) => HeaderRowFieldMapping {
   const indexMapping = (mapping: FieldIdByColumnHeading, rank: number) =>
     new Map(
@@ -63,7 +71,7 @@ export function createHeadingToFieldMapper(
         .filter(([, field]) => field === IGNORE_COLUMN || field in inventoryFieldsByFileKind[list])
         .map(([heading, field]) => [normalizeColumnHeading(heading), {field, rank}])
     );
-  const corrected = indexMapping(corrections, USER_RANK);
+  const corrected = new Map([...indexMapping(inferred, INFERRED_RANK), ...indexMapping(corrections, USER_RANK)]);
   const common = new Map(
     knownHeadings
       .filter((row) => row.list === list)
@@ -91,20 +99,22 @@ export function createHeadingToFieldMapper(
         meanings?.get(key) ??
         common.get(looseKey) ??
         common.get(looseKey.replace("#", "")) ??
-        (list === "quote" ? common.get(generalizeQuoteHeading(heading, looseKey)) : undefined);
+        (list === "quote"
+          ? common.get(generalizeQuoteHeading(heading, looseKey))
+          : matchHardwareHeading(list, looseKey));
       return {heading, index, field: match?.field ?? IGNORE_COLUMN, rank: match?.rank ?? 0};
     });
 
     const columns = matches.map(({heading, index, field, rank}): ColumnToFieldMapping => {
-      if (field === IGNORE_COLUMN || inventoryFieldsByFileKind[list][field]?.type === "filter")
-        return {heading, index, field};
+      const column = {heading, index, field, isExplicit: rank === USER_RANK || rank === TOOL_RANK};
+      if (field === IGNORE_COLUMN || inventoryFieldsByFileKind[list][field]?.type === "filter") return column;
       const rivals = matches.filter(
         (other) => toStandardUnitFieldId(list, other.field) === toStandardUnitFieldId(list, field)
       );
       const best = least(rivals, (rival) => rival.rank);
-      if (!best || best.index === index) return {heading, index, field};
+      if (!best || best.index === index) return column;
       const supersededBy = {heading: best.heading, index: best.index, isTie: best.rank === rank};
-      return {heading, index, field: IGNORE_COLUMN, supersededBy};
+      return {...column, field: IGNORE_COLUMN, supersededBy};
     });
 
     const fields = new Set(columns.map(({field}) => toStandardUnitFieldId(list, field)));
@@ -113,15 +123,6 @@ export function createHeadingToFieldMapper(
     );
     return {tool, columns, hasRequiredFields};
   };
-}
-
-/** Returns the key of the common heading that a vendor's own heading is a variant of, or "" if there is none. */
-function generalizeQuoteHeading(heading: string, key: string): string {
-  if (/\d/.test(heading) || /^(?:min|max)|month|annual|tax|vat/.test(key)) return "";
-  if (/^(?:requested|order|ordered|quoted|total)(?:quantity|qty)$|^(?:quantity|qty)ordered$/.test(key)) return "units";
-  if (/^\w{0,12}desc(?:ription)?$/.test(key)) return "partdescription";
-  if (!/price(?:perunit|each)?$/.test(key) || /list|msrp|retail/.test(key)) return "";
-  return /^ext|total/.test(key) ? "linetotal" : "pricein";
 }
 
 function numberRepeatedHeadings(headings: readonly string[]): string[] {

@@ -2,8 +2,9 @@
 
 import {formatList} from "../lib/common/text/format.js";
 import {quoteForMessage, throwInvalidValue} from "../lib/common/text/parse.js";
+import {suggestClosestName} from "../lib/common/text/suggest.js";
 
-export type InventoryFileKind = "classes" | "ownHosts" | "vmSizes" | "quote";
+export type InventoryFileKind = "classes" | "ownHosts" | "vmSizes" | "milestones" | "quote";
 
 /** Maps the column headings of an imported table to field IDs, such as "workers", or to "ignore" to skip a column. */
 export type FieldIdByColumnHeading = Readonly<Record<string, string>>;
@@ -21,6 +22,28 @@ export interface InventoryColumnDefinition {
   readonly unitGiB?: number;
   /** The ID of the field that this field's values are converted to, such as "memoryGiB" for "memoryMiB". */
   readonly convertsTo?: string;
+  /** Whether the cells can name a currency and a period, as in "$110/month". */
+  readonly isPrice?: true;
+}
+
+const formatUnitLabel = (label: string, unit: string) => `${label} (${unit.replace("Bytes", "bytes")})`;
+
+const gibByMemoryUnit = {GiB: 1, MiB: 2 ** -10, KiB: 2 ** -20, TiB: 2 ** 10, Bytes: 2 ** -30};
+
+/** Defines one field per unit for an amount of memory, such as "freeGiB" and "freeMiB". */
+function defineMemoryFields(prefix: string, label: string): Record<string, InventoryColumnDefinition> {
+  return Object.fromEntries(
+    Object.entries(gibByMemoryUnit).map(([unit, unitGiB]) => [
+      prefix + unit,
+      {label: formatUnitLabel(label, unit), unitGiB, convertsTo: `${prefix}GiB`}
+    ])
+  );
+}
+
+function defineDiskFields(prefix: string, label: string): Record<string, InventoryColumnDefinition> {
+  return Object.fromEntries(
+    ["TB", "GB", "TiB", "GiB", "Bytes"].map((unit) => [prefix + unit, {label: formatUnitLabel(label, unit)}])
+  );
 }
 
 /** The fields, by ID, that the columns of each kind of imported list can map to. */
@@ -48,31 +71,22 @@ export const inventoryFieldsByFileKind: Readonly<
     sockets: {label: "Sockets"},
     coresPerSocket: {label: "Cores per socket"},
     threads: {label: "CPU threads"},
-    memoryGiB: {label: "Memory (GiB)", unitGiB: 1},
-    memoryMiB: {label: "Memory (MiB)", unitGiB: 2 ** -10, convertsTo: "memoryGiB"},
-    memoryBytes: {label: "Memory (bytes)", unitGiB: 2 ** -30, convertsTo: "memoryGiB"},
+    ...defineMemoryFields("memory", "Memory"),
     usedPercent: {label: "Memory used (%)"},
     usedPpm: {label: "Memory used (ppm)"},
-    usedGiB: {label: "Memory used (GiB)", unitGiB: 1},
-    usedMiB: {label: "Memory used (MiB)", unitGiB: 2 ** -10, convertsTo: "usedGiB"},
-    usedBytes: {label: "Memory used (bytes)", unitGiB: 2 ** -30, convertsTo: "usedGiB"},
+    ...defineMemoryFields("used", "Memory used"),
     used: {label: "Memory used (unit in cell)", unitGiB: 1},
-    freeGiB: {label: "Memory free (GiB)", unitGiB: 1},
-    freeMiB: {label: "Memory free (MiB)", unitGiB: 2 ** -10, convertsTo: "freeGiB"},
+    freePercent: {label: "Memory free (%)"},
+    ...defineMemoryFields("free", "Memory free"),
+    free: {label: "Memory free (unit in cell)", unitGiB: 1},
     cpuPercent: {label: "CPU used (%)"},
     cpuFraction: {label: "CPU used (0 to 1)"},
     cpuPpm: {label: "CPU used (ppm)"},
     cpuUsedMHz: {label: "CPU used (MHz)"},
     cpuTotalMHz: {label: "CPU capacity (MHz)"},
-    diskTB: {label: "Disk (TB)"},
-    diskGB: {label: "Disk (GB)"},
-    diskBytes: {label: "Disk (bytes)"},
-    diskFreeTB: {label: "Disk free (TB)"},
-    diskFreeGB: {label: "Disk free (GB)"},
-    diskFreeBytes: {label: "Disk free (bytes)"},
-    diskUsedTB: {label: "Disk used (TB)"},
-    diskUsedGB: {label: "Disk used (GB)"},
-    diskUsedBytes: {label: "Disk used (bytes)"},
+    ...defineDiskFields("disk", "Disk"),
+    ...defineDiskFields("diskFree", "Disk free"),
+    ...defineDiskFields("diskUsed", "Disk used"),
     diskPercent: {label: "Disk used (%)"},
     hostType: {label: "Host type", type: "text"},
     pool: {label: "Host cluster", type: "text"},
@@ -85,9 +99,17 @@ export const inventoryFieldsByFileKind: Readonly<
   vmSizes: {
     name: {label: "Size name", type: "text"},
     vcpu: {label: "vCPU"},
-    memoryGiB: {label: "Memory (GiB)", unitGiB: 1},
-    memoryMiB: {label: "Memory (MiB)", unitGiB: 2 ** -10, convertsTo: "memoryGiB"},
-    memoryBytes: {label: "Memory (bytes)", unitGiB: 2 ** -30, convertsTo: "memoryGiB"}
+    ...defineMemoryFields("memory", "Memory"),
+    pricePerMonth: {label: "Price per month", isPrice: true},
+    pricePerHour: {label: "Price per hour", isPrice: true, convertsTo: "pricePerMonth"},
+    pricePerYear: {label: "Price per year", isPrice: true, convertsTo: "pricePerMonth"},
+    currency: {label: "Currency", type: "text"}
+  },
+  milestones: {
+    date: {label: "Date, month or quarter", type: "text"},
+    year: {label: "Year", type: "text"},
+    clusters: {label: "Total clusters"},
+    machines: {label: "Total machines"}
   },
   quote: {
     name: {label: "Description", type: "text"},
@@ -99,8 +121,8 @@ export const inventoryFieldsByFileKind: Readonly<
 };
 
 /**
- * The fields that an imported cluster list, host list or vendor quote requires, as alternative sets. The file must have
- * a column for every field in at least one set.
+ * The fields that each kind of imported list requires, as alternative sets. The file must have a column for every field
+ * in at least one set.
  */
 export const requiredInventoryFieldsByFileKind: Readonly<Record<InventoryFileKind, readonly (readonly string[])[]>> = {
   classes: [
@@ -114,7 +136,15 @@ export const requiredInventoryFieldsByFileKind: Readonly<Record<InventoryFileKin
     ["name", "threads", "memoryGiB"]
   ],
   vmSizes: [["name", "vcpu", "memoryGiB"]],
-  quote: [["name", "price"]]
+  milestones: [
+    ["date", "clusters"],
+    ["year", "clusters"]
+  ],
+  // The description is then found by its cells.
+  quote: [
+    ["name", "price"],
+    ["quantity", "price"]
+  ]
 };
 
 /** Parses comma-separated HEADING=FIELD pairs. A heading can contain commas. Throws if a pair or field is invalid. */
@@ -127,8 +157,11 @@ export function parseColumnMapping(text: string): FieldIdByColumnHeading {
   return Object.fromEntries(
     pairs.map(([, heading = "", field = ""]) => {
       const id = ids.find((known) => known.toLowerCase() === field.replace(/[\s_-]/g, "").toLowerCase());
-      if (!id) throw new Error(`has the unknown field ${quoteForMessage(field)}. Use ${formatList(ids, "or")}`);
-      return [heading.trim(), id];
+      if (id) return [heading.trim(), id];
+
+      const closest = suggestClosestName(field, ids);
+      const advice = closest ? `Did you mean ${closest}?` : `Use ${formatList(ids, "or")}`;
+      throw new Error(`has the unknown field ${quoteForMessage(field)}. ${advice}`);
     })
   );
 }

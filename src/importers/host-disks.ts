@@ -10,7 +10,7 @@ export interface HostDisk {
   readonly usedTB: number | undefined;
 }
 
-const UNITS_PER_TB = {TB: 1, GB: 1e3, Bytes: 1e12};
+const UNITS_PER_TB = {TB: 1, GB: 1e3, TiB: 1e12 / 2 ** 40, GiB: 1e12 / 2 ** 30, Bytes: 1e12};
 
 /** Prism reports a statistic that it lacks as -1. */
 const isStated = (text: string) => text !== "" && text !== "-1";

@@ -4,12 +4,8 @@ import {group} from "d3-array";
 import type {MessageId} from "../lib/inputs/catalog/names.js";
 import {type ScenarioInput, scenarioFields} from "../lib/inputs/scenario/fields.js";
 import {expandRegionShorthands} from "../lib/inputs/scenario/region-counts.js";
-import {
-  formatInventoryImportMessage,
-  type InventoryImportLookupTables,
-  listQuotedRowNames,
-  type ParsedInventoryRow
-} from "./list.js";
+import type {ParsedInventoryRow} from "./list.js";
+import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "./messages.js";
 
 export interface HostRowsByRegion {
   /** The rows of each region. The key "" holds the hosts that every region is assumed to have. */

@@ -9,15 +9,13 @@ import {formatFieldAsEditableText} from "../lib/inputs/scenario/link.js";
 import {isStorageOnly, readHostDisk, shareHostDisks} from "./host-disks.js";
 import {assignHostsToRegions} from "./host-regions.js";
 import {
-  formatInventoryImportMessage,
-  type InventoryImportLookupTables,
   type InventoryImportOptions,
   type InventoryImportResult,
-  listQuotedRowNames,
   type ParsedInventoryRow,
   type ParsedInventoryTable,
   parseInventoryTable
 } from "./list.js";
+import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "./messages.js";
 
 /** The largest plausible host memory in GiB. A larger value suggests that the list is in MiB. */
 const MAX_HOST_MEMORY_GIB = 30_000;
@@ -164,17 +162,22 @@ function deriveCores({number}: ParsedInventoryRow): number {
 /**
  * Returns a host's memory utilization in percent from its used or free memory. An overcommitted host counts as 100%.
  */
-function deriveMemoryPercent({number, cell, place}: ParsedInventoryRow, memoryGiB: number): number | undefined {
-  if (cell("used").endsWith("%")) return number("used", PERCENT);
-  if (/\d$/.test(cell("used")) && !cell("usedGiB"))
-    throw new Error(
-      `${place}: the memory usage "${cell("used")}" is ambiguous. Add % or GB to the heading, or map the column to a unit`
-    );
+function deriveMemoryPercent(row: ParsedInventoryRow, memoryGiB: number): number | undefined {
+  const {number, cell, place} = row;
+  const readPercent = (measure: "used" | "free", max: number) => {
+    if (cell(measure).endsWith("%")) return number(measure, PERCENT);
+    if (/\d$/.test(cell(measure)) && Number(cell(measure)) !== 0 && !cell(`${measure}GiB`))
+      throw new Error(
+        `${place}: the ${measure} memory "${cell(measure)}" is ambiguous. Add % or GB to the heading, or map the column to a unit (--columns "${row.getHeading(measure)}=${measure}GiB")`
+      );
+    const gib = number(`${measure}GiB`, {max}) ?? number(measure, {max});
+    return gib === undefined ? undefined : Math.min(100, (100 * gib) / memoryGiB);
+  };
 
-  const used = number("usedGiB", {max: MAX_HOST_MEMORY_GIB}) ?? number("used", {max: MAX_HOST_MEMORY_GIB});
-  if (used !== undefined) return Math.min(100, (100 * used) / memoryGiB);
-  const free = number("freeGiB", {max: memoryGiB});
-  return free === undefined ? undefined : 100 * (1 - free / memoryGiB);
+  const used = readPercent("used", MAX_HOST_MEMORY_GIB);
+  if (used !== undefined) return used;
+  const free = number("freePercent", PERCENT) ?? readPercent("free", memoryGiB);
+  return free === undefined ? undefined : 100 - free;
 }
 
 function deriveCpuPercent({number}: ParsedInventoryRow): number | undefined {

@@ -1,30 +1,31 @@
-// Reads the lists that users export from other tools: cluster lists, host lists and vendor quotes. It maps their
-// columns to fields, and skips total rows and rows that should not count.
+// Reads the lists that users export from other tools: clusters, hosts, VM sizes, milestones and vendor quotes. It maps
+// their columns to fields, and skips total rows and rows that should not count.
 
 import {group} from "d3-array";
 import {isKubectlTopOutput} from "../lib/common/text/kubectl-top.js";
-import type {MessageParams} from "../lib/common/text/message-template.js";
-import {type NumberParseOptions, parseLocalizedNumber} from "../lib/common/text/numbers.js";
+import type {NumberParseOptions} from "../lib/common/text/numbers.js";
 import {quoteForMessage} from "../lib/common/text/parse.js";
-import {detectNumberFormat, removeTotalRows, type TableParseOptions} from "../lib/common/text/tables.js";
-import {formatMessage} from "../lib/inputs/catalog/messages.js";
-import type {MessageId} from "../lib/inputs/catalog/names.js";
-import type {OperationsTables} from "../lib/inputs/catalog/tables.js";
+import {removeTotalRows, type SheetJoin, type TableParseOptions} from "../lib/common/text/tables.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
+import {createCellParser} from "./cell-numbers.js";
+import {inferColumnsFromCells} from "./column-inference.js";
 import {
   type ColumnToFieldMapping,
+  countMappedColumns,
   createHeadingToFieldMapper,
   type HeaderRowFieldMapping,
   normalizeColumnHeading,
   toStandardUnitFieldId
 } from "./column-mapping.js";
+import {checkCompetingColumns, describeIgnoredColumns, describeMissingColumns} from "./column-messages.js";
 import {
   type FieldIdByColumnHeading,
   IGNORE_COLUMN,
   type InventoryFileKind,
   inventoryFieldsByFileKind
 } from "./fields.js";
-import {stripCurrencyCodesAndSymbols} from "./quote-currency.js";
+import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "./messages.js";
+import {splitRowsByName} from "./row-names.js";
 import {
   MAX_IMPORTED_LIST_ROWS,
   parseRawImportedTable,
@@ -32,12 +33,6 @@ import {
   type RawImportedTableRow
 } from "./source.js";
 import type {InventoryToolOutputFormat} from "./tool-formats.js";
-
-/**
- * The lookup tables for importing cluster lists, host lists and vendor quotes, such as known column headings. They come
- * from data/lists, and are loaded only when the user imports a file.
- */
-export type InventoryImportLookupTables = Pick<OperationsTables, "headings" | "quoted" | "listSentences">;
 
 export interface InventoryImportOptions {
   /** The user's corrections to the detected column mapping. */
@@ -63,7 +58,7 @@ export interface InventoryImportResult<T> {
   readonly notes: string[];
   /** The list's totals, such as "4 clusters and 50 machines". */
   readonly totals: string;
-  readonly layout?: DetectedFormatAndColumnMapping;
+  readonly layout: DetectedFormatAndColumnMapping;
 }
 
 /** One data row of an imported table. */
@@ -71,6 +66,8 @@ export interface ParsedInventoryRow extends RawImportedTableRow {
   readonly name: string;
   /** Returns a field's text, or "" if the table has no such column. */
   readonly cell: (field: string) => string;
+  /** Returns the heading of a field's column, or "" if the table has none. */
+  readonly getHeading: (field: string) => string;
   /** Parses a field as a number. Returns `undefined` if the table has no such column, and throws if it is invalid. */
   readonly number: (field: string, options: NumberParseOptions) => number | undefined;
   /** Parses the cell in any column as a number, even if the column is ignored. Throws if it is invalid. */
@@ -90,13 +87,6 @@ export interface ParsedInventoryTable {
   readonly source: RawImportedTable;
 }
 
-/** Formats a note or error about an imported cluster list, host list or vendor quote, given its message ID. */
-export const formatInventoryImportMessage = (
-  {listSentences}: InventoryImportLookupTables,
-  id: MessageId,
-  params?: MessageParams
-): string => formatMessage({sentences: listSentences}, id, params);
-
 /**
  * Returns the options for parsing a cluster list, host list or vendor quote: the row limit, and a test that recognizes
  * the header row by its required columns.
@@ -107,11 +97,30 @@ export function buildInventoryParseOptions(
   {columns}: InventoryImportOptions = {}
 ): TableParseOptions {
   const mapColumns = createHeadingToFieldMapper(list, tables.headings, columns);
+  const findColumn = (names: readonly string[], id: string) =>
+    mapColumns(names).columns.find(({field}) => field === id);
   return {
     columns: formatInventoryImportMessage(tables, `columns/${list}`),
     isHeader: (names) => mapColumns(names).hasRequiredFields,
-    maxRows: MAX_IMPORTED_LIST_ROWS + 1
+    countKnownHeadings: (names) => countMappedColumns(mapColumns(names)),
+    maxRows: MAX_IMPORTED_LIST_ROWS + 1,
+    keepsDollarSigns: list === "vmSizes",
+    ...(list === "milestones" && {findDateColumn: (names) => findColumn(names, "date")?.index}),
+    ...(list === "ownHosts" && {findJoin: (names, others) => findUsageJoin(mapColumns(names), mapColumns(others))})
   };
+}
+
+/** Joins a sheet of usage per host, such as Live Optics exports, to a host list that has no memory usage. */
+function findUsageJoin(hosts: HeaderRowFieldMapping, other: HeaderRowFieldMapping): SheetJoin | undefined {
+  const isMemoryUsage = ({field}: ColumnToFieldMapping) => /^(?:used|free)/.test(field);
+  const name = hosts.columns.find(({field}) => field === "name");
+  const [first] = other.columns;
+  if (!name || first?.field !== "name" || hosts.columns.some(isMemoryUsage) || !other.columns.some(isMemoryUsage))
+    return undefined;
+
+  const isNew = ({field}: ColumnToFieldMapping) => !hosts.columns.some((column) => column.field === field);
+  const usage = other.columns.filter((column) => /^(?:used|free|cpu)/.test(column.field) && isNew(column));
+  return {key: name.index, otherKey: first.index, columns: usage.map(({index}) => index)};
 }
 
 export interface RawTableWithColumnMapping extends HeaderRowFieldMapping {
@@ -130,14 +139,19 @@ export function detectInventoryFormatAndColumns(
   options: InventoryImportOptions
 ): RawTableWithColumnMapping {
   const mapColumns = createHeadingToFieldMapper(list, tables.headings, options.columns);
-  return mapInventoryColumns(parseRawImportedTable(text, list, mapColumns), mapColumns);
+  return mapInventoryColumns(parseRawImportedTable(text, list, mapColumns), list, tables, options);
 }
 
+/** Maps a table's columns to fields, by their headings and their cells. */
 export function mapInventoryColumns(
   source: RawImportedTable,
-  mapColumns: (cells: readonly string[]) => HeaderRowFieldMapping
+  list: InventoryFileKind,
+  tables: InventoryImportLookupTables,
+  options: InventoryImportOptions
 ): RawTableWithColumnMapping {
-  const header = mapColumns(source.headings);
+  const mapColumns = (inferred?: FieldIdByColumnHeading) =>
+    createHeadingToFieldMapper(list, tables.headings, options.columns, inferred)(source.headings);
+  const header = mapColumns(inferColumnsFromCells(source, mapColumns().columns, list, tables));
   const format = header.tool ? `${header.tool.name} (${source.syntax})` : source.syntax;
   const columns = header.columns.map((column) => ({...column, example: source.rows[0]?.cells[column.index] ?? ""}));
   return {...header, source, layout: {format, columns}};
@@ -168,16 +182,28 @@ export function readInventoryRows(
   tables: InventoryImportLookupTables
 ): ParsedInventoryTable {
   const {source, layout, tool} = inventory;
-  const notes = [...source.notes, ...checkCompetingColumns(inventory, list, tables)];
+  const notes = [
+    ...source.notes,
+    ...checkCompetingColumns(inventory, list, tables),
+    ...describeIgnoredColumns(inventory, list, tables)
+  ];
 
   const mapped = inventory.columns.filter(({field}) => field !== IGNORE_COLUMN);
   const columns = new Map(mapped.map((column) => [toStandardUnitFieldId(list, column.field), column]));
   const numberIndexes = mapped.flatMap(({field, index}) => (inventoryFieldsByFileKind[list][field]?.type ? [] : index));
-  const nameColumn = columns.get("name") ?? columns.get("nodePool");
+  const nameColumn = columns.get("name") ?? columns.get("nodePool") ?? columns.get("year") ?? columns.get("date");
   const {dataRows, notes: totalNotes} = removeTotalRows(source.rows, nameColumn?.index ?? 0, numberIndexes);
-  const parseCell = createNumberParser(inventory, list, numberIndexes);
+  const getHeading = (field: string) => columns.get(field)?.heading ?? "";
+  const parseCell = createCellParser(source, inventory, list);
 
-  let rows = dataRows.map((row): ParsedInventoryRow => {
+  // A count column says how many clusters or hosts a row stands for, whatever its name.
+  const countField = {classes: "clusters", ownHosts: "hosts"}[list as string];
+  const named =
+    countField && !source.syntax.startsWith("Kubernetes") && nameColumn?.field === "name" && !columns.has(countField)
+      ? splitRowsByName(dataRows, nameColumn.index, countField, tables)
+      : {rows: dataRows, notes: []};
+
+  let rows = named.rows.map((row): ParsedInventoryRow => {
     const cell = (field: string) => row.cells[columns.get(field)?.index ?? -1] ?? "";
     const number = (field: string, constraints: NumberParseOptions) => {
       const column = columns.get(field);
@@ -185,10 +211,10 @@ export function readInventoryRows(
     };
     const numberIn = (column: ColumnToFieldMapping, constraints: NumberParseOptions) =>
       parseCell(row, column, constraints);
-    return {...row, name: cell("name") || row.place, cell, number, numberIn};
+    return {...row, name: cell("name") || row.place, cell, getHeading, number, numberIn};
   });
 
-  notes.push(...totalNotes);
+  notes.push(...totalNotes, ...named.notes);
   for (const column of mapped.filter(({field}) => inventoryFieldsByFileKind[list][field]?.type === "filter")) {
     const filtered = filterRows(rows, column, tables);
     rows = filtered.rows;
@@ -196,89 +222,7 @@ export function readInventoryRows(
   }
   if (!rows.length) throw new Error([formatInventoryImportMessage(tables, "empty"), ...notes].join("; "));
 
-  const getHeading = (field: string) => columns.get(field)?.heading ?? "";
   return {rows, notes, has: (field) => columns.has(field), getHeading, layout, tool, source};
-}
-
-function describeMissingColumns(
-  {tool, columns, source}: RawTableWithColumnMapping,
-  list: InventoryFileKind,
-  tables: InventoryImportLookupTables
-): string {
-  if (!columns.length)
-    return formatInventoryImportMessage(tables, source.separator ? "nothing" : "no-records", {syntax: source.syntax});
-  if (tool?.commandWithCounts)
-    return formatInventoryImportMessage(tables, "no-counts", {tool: tool.name, command: tool.commandWithCounts});
-  return formatInventoryImportMessage(tables, `unnamed/${list}`, {
-    columns: formatInventoryImportMessage(tables, `columns/${list}`),
-    got: quoteForMessage(columns.map(({heading}) => heading.replace(/\s+/g, " ")).join(", "), 200)
-  });
-}
-
-/**
- * Returns a note for each column that is ignored because another column, with different values, matches the same field
- * better. Throws if the two columns match equally well.
- */
-function checkCompetingColumns(
-  {columns, source}: RawTableWithColumnMapping,
-  list: InventoryFileKind,
-  tables: InventoryImportLookupTables
-): string[] {
-  return columns.flatMap(({heading, index, supersededBy: used}) => {
-    if (!used || source.rows.every(({cells}) => cells[index] === cells[used.index])) return [];
-    const field = columns.find((column) => column.index === used.index)?.field ?? "";
-    const params = {used: used.heading, other: heading, field};
-    if (used.isTie) throw new Error(formatInventoryImportMessage(tables, "tied-columns", params));
-    return inventoryFieldsByFileKind[list][field]?.type
-      ? []
-      : formatInventoryImportMessage(tables, "competing-columns", params);
-  });
-}
-
-const MEMORY_UNIT = /(?<=[\d\s])([KMGT])i?B?$/i;
-
-/**
- * Creates a parser for the numeric cells of an imported table. It infers the decimal separator from the columns at
- * `numberIndexes`, and converts memory sizes to GiB.
- */
-function createNumberParser(
-  {source, tool}: RawTableWithColumnMapping,
-  list: InventoryFileKind,
-  numberIndexes: readonly number[]
-) {
-  const numbers = source.rows.flatMap(({cells}) => numberIndexes.map((index) => cells[index] ?? ""));
-  const numberFormat = detectNumberFormat(numbers, source.separator || ",");
-  const omitsZero = tool?.omitsZero || source.separator === " ";
-
-  return (
-    {place, cells}: RawImportedTableRow,
-    {heading, index, field}: ColumnToFieldMapping,
-    constraints: NumberParseOptions
-  ) => {
-    const createError = (problem: string) => new Error(`${place}, column ${heading}: ${problem}`);
-    let text = cells[index] ?? "";
-    if (list === "quote") text = stripCurrencyCodesAndSymbols(text).replace(/^\((.*)\)$/, "-$1");
-    // "2/3" machines means that three are desired. CLIs print zero as an empty cell or "<none>".
-    if (list === "classes") text = text.replace(/^\d+ ?\/ ?|^<none>$/i, "") || (omitsZero ? "0" : "");
-    if (/^[\d.,]+\w? ?\/ ?\d/.test(text))
-      throw createError(`${quoteForMessage(text)} is ambiguous. Enter a single number`);
-
-    // A unit in the cell takes precedence over the column's unit.
-    const {unitGiB} = inventoryFieldsByFileKind[list][field] ?? {};
-    const prefix = unitGiB && MEMORY_UNIT.exec(text)?.[1]?.toUpperCase();
-    const scale = prefix ? 1024 ** ("KMGT".indexOf(prefix) - 2) : (unitGiB ?? 1);
-    const hasDecimals = tool?.hasDecimalMemory && unitGiB && /^\d+[.,]\d+$/.test(text);
-    const parsed = parseLocalizedNumber(prefix ? text.replace(MEMORY_UNIT, "") : text, {
-      ...numberFormat,
-      ...constraints,
-      min: (constraints.min ?? 0) / scale,
-      ...(constraints.max && {max: constraints.max / scale}),
-      ...(scale < 1 && /^\d{1,3}[.,]\d{3}(?!\d|[.,])/.test(text) && {integer: true}),
-      ...(hasDecimals && {decimal: text.includes(",") ? "," : "."})
-    });
-    if ("problem" in parsed) throw createError(parsed.problem);
-    return parsed.value * scale;
-  };
 }
 
 /**
@@ -315,16 +259,6 @@ function filterRows(
     }
   }
   return {rows: rows.filter((row) => !excluded.has(getValue(row))), notes};
-}
-
-const MAX_LISTED_NAMES = 20;
-
-/**
- * Returns the quoted names of the first few rows for use in a message, followed by an item such as "3 more" if needed.
- */
-export function listQuotedRowNames(rows: readonly {readonly name: string}[]): string[] {
-  const names = rows.slice(0, MAX_LISTED_NAMES).map(({name}) => quoteForMessage(name));
-  return rows.length > names.length ? [...names, `${rows.length - names.length} more`] : names;
 }
 
 /** Describes a list's format, column mapping and ignored columns as lines for the terminal. */

@@ -1,21 +1,15 @@
 // Fills a scenario field from an imported file of clusters, hosts, VM sizes or growth milestones.
 
 import type {DecodedTableText} from "../lib/common/text/files.js";
-import {formatCount} from "../lib/common/text/format.js";
-import type {TableParseOptions} from "../lib/common/text/tables.js";
 import {type ScenarioInput, scenarioFields} from "../lib/inputs/scenario/fields.js";
-import {milestonesImportRules, parseMilestonesTable} from "../lib/inputs/scenario/milestones-table.js";
 import {validateFieldValue} from "../lib/inputs/scenario/parse.js";
 import {expandRegionShorthands} from "../lib/inputs/scenario/region-counts.js";
 import {findConflictBetweenScenarioFields} from "../lib/inputs/scenario/scenario.js";
 import {parseClusterList} from "./clusters.js";
 import {parseHostList} from "./hosts.js";
-import {
-  buildInventoryParseOptions,
-  type InventoryImportLookupTables,
-  type InventoryImportOptions,
-  type InventoryImportResult
-} from "./list.js";
+import type {InventoryImportOptions, InventoryImportResult} from "./list.js";
+import type {InventoryImportLookupTables} from "./messages.js";
+import {parseMilestoneList} from "./milestones.js";
 import {parseVmSizeList} from "./vm-sizes.js";
 
 /** The scenario fields that can be imported from a file. */
@@ -33,18 +27,6 @@ const readers = {
  */
 export interface ScenarioFieldImportResult extends Omit<InventoryImportResult<unknown>, "value"> {
   readonly input: ScenarioInput;
-}
-
-/**
- * Returns the options that recognize a table of clusters, hosts, VM sizes or milestones by its header row. They are used
- * to pick the right sheet of an Excel workbook.
- */
-export function getTableParseOptionsForField(
-  key: ImportableScenarioFieldKey,
-  tables: InventoryImportLookupTables,
-  options?: InventoryImportOptions
-): TableParseOptions {
-  return key === "milestones" ? milestonesImportRules : buildInventoryParseOptions(key, tables, options);
 }
 
 /**
@@ -67,16 +49,4 @@ export function importScenarioFieldFromFile(
   const problem = "problem" in checked ? checked.problem : findConflictBetweenScenarioFields(withRegions)?.message;
   if (problem) throw new Error(problem);
   return {...summary, input, notes: [...notes, ...summary.notes]};
-}
-
-function parseMilestoneList(text: string) {
-  const parsed = parseMilestonesTable(text);
-  if ("problem" in parsed) throw new Error(parsed.problem);
-  if (!parsed.milestones.length)
-    throw new Error("must have at least one row with a date, a cluster count and an optional machine count");
-  return {
-    value: parsed.milestones,
-    notes: parsed.notes ?? [],
-    totals: formatCount(parsed.milestones.length, "milestones")
-  };
 }

@@ -54,6 +54,11 @@ export function findCurrencyMentions(text: string): string[][] {
   return (text.match(TOKEN) ?? []).map(findCodes).filter((codes) => codes !== undefined);
 }
 
+/** Returns the possible ISO codes for each currency in a title such as "Prices in EUR". */
+export function findTitleCurrencies(title: string): string[][] {
+  return findCurrencyMentions(title.match(/(?:\bin|currency:?) +\S+|\(\w{3}\)|\p{Sc}/giu)?.join(" ") ?? "");
+}
+
 /**
  * Returns the currency and exchange rate of a vendor quote, given the possible ISO codes of each currency that the
  * quote mentions. A quote that mentions none is in USD.

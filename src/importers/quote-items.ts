@@ -1,8 +1,9 @@
 // Reads the description of one quoted item: what it is, and how many cores and how much memory and SSD it has.
 
+import {max, sum} from "d3-array";
 import {normalizePastedText} from "../lib/common/text/parse.js";
+import type {OperationsTables} from "../lib/inputs/catalog/tables.js";
 import type {ServerSize} from "../lib/inputs/scenario/server-spec.js";
-import type {InventoryImportLookupTables} from "./list.js";
 
 /** An ID in data/lists/quoted.csv. */
 type Term =
@@ -31,11 +32,32 @@ export interface ItemDescription {
   readonly mayBeServer?: boolean;
   /** The size of one unit. */
   readonly size: Partial<ServerSize>;
+  /** The SSDs of one unit of a part. */
+  readonly drives?: Drives;
   /** The ID of the message that says why the size is uncertain. */
   readonly doubt?: "drive-type" | "unknown-cores" | "multi-node" | undefined;
 }
 
-export function createTermTest({quoted}: InventoryImportLookupTables): TermTest {
+/** A set of identical SSDs. */
+export interface Drives {
+  readonly count: number;
+  readonly eachTB: number;
+  readonly isM2: boolean;
+}
+
+const MAX_BOOT_TB = 0.512;
+const MAX_M2_BOOT_TB = 1;
+
+/**
+ * Returns whether SSDs hold the operating system although the quote does not say so: small M.2 drives, or one or two
+ * small drives in a server whose largest SSD has `largestTB`.
+ */
+export function areBootDrives({count, eachTB, isM2}: Drives, largestTB: number): boolean {
+  if (isM2 && eachTB <= MAX_BOOT_TB) return true;
+  return count <= 2 && eachTB < largestTB && eachTB <= (isM2 ? MAX_M2_BOOT_TB : MAX_BOOT_TB);
+}
+
+export function createTermTest({quoted}: Pick<OperationsTables, "quoted">): TermTest {
   const patterns = new Map(quoted.map(({id, pattern}) => [id, new RegExp(pattern, "i")]));
   return (text, ...terms) => terms.some((term) => patterns.get(term)?.test(text));
 }
@@ -110,6 +132,11 @@ function readCapacity(
   return isTera ? total : total / 1000;
 }
 
+function readDrives(capacity: RegExpMatchArray, words: string): Drives {
+  const count = Number(capacity[1] ?? capacity[4] ?? 1);
+  return {count, eachTB: readCapacity(capacity, "diskTB") / count, isM2: /\bM\.?2\b/i.test(words)};
+}
+
 /** Returns what a capacity measures. Hard drives, boot drives and the memory of controllers and GPUs are "other". */
 function findMedium(text: string, mentions: TermTest): "memoryGiB" | "diskTB" | "other" | undefined {
   if (mentions(text, "device")) return "other";
@@ -130,7 +157,9 @@ function readPart(text: string, subject: string, mentions: TermTest): ItemDescri
   const [capacity] = text.matchAll(CAPACITY);
   const medium = findMedium(text, mentions);
   if (!capacity || medium === "other") return {kind, size: {}};
-  return medium ? {kind, size: {[medium]: readCapacity(capacity, medium)}} : {kind, size: {}, doubt: "drive-type"};
+  if (!medium) return {kind, size: {}, doubt: "drive-type"};
+  const size = {[medium]: readCapacity(capacity, medium)};
+  return medium === "diskTB" ? {kind, size, drives: readDrives(capacity, text)} : {kind, size};
 }
 
 /** Reads a description that lists several parts. Each capacity belongs to the nearest word that names a medium. */
@@ -140,6 +169,7 @@ function readServer(description: string, mentions: TermTest): ItemDescription {
   const size: Partial<Record<keyof ServerSize, number>> = cores ? {cores} : {};
   let doubt: ItemDescription["doubt"] = MULTI_NODE.test(text) ? "multi-node" : undefined;
 
+  const ssds: Drives[] = [];
   const capacities = [...text.matchAll(CAPACITY)];
   const gaps = text
     .replace(CAPACITY, "\0")
@@ -153,14 +183,19 @@ function readServer(description: string, mentions: TermTest): ItemDescription {
     const words =
       hasLeadingLabels || mentions(label, "device")
         ? [label, after]
-        : [...(/boot/i.test(after) ? [after] : after.split(" ")), after, label];
+        : [...(/\b(?:boot|OS)\b/i.test(after) ? [after] : after.split(" ")), after, label];
     const isBareMemory = capacity[3]?.toUpperCase() === "G" && !size.memoryGiB && !/SAS|SATA/i.test(after);
     const medium =
       words.map((word) => findMedium(word, mentions)).find(Boolean) ??
       (isBareMemory ? "memoryGiB" : findMedium(nextClause, mentions));
 
     if (!medium) doubt ??= "drive-type";
-    else if (medium !== "other") size[medium] = (size[medium] ?? 0) + readCapacity(capacity, medium);
+    else if (medium === "diskTB") ssds.push(readDrives(capacity, `${label} ${after}`));
+    else if (medium === "memoryGiB") size[medium] = (size[medium] ?? 0) + readCapacity(capacity, medium);
   }
+
+  const largestTB = max(ssds, ({eachTB}) => eachTB) ?? 0;
+  const diskTB = sum(ssds, (drives) => (areBootDrives(drives, largestTB) ? 0 : drives.count * drives.eachTB));
+  if (diskTB) size.diskTB = diskTB;
   return {kind: "server", size, doubt};
 }

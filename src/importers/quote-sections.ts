@@ -1,14 +1,14 @@
 // Splits a vendor's quote into its tables, each of which has its own header row.
 
 import {createHeadingToFieldMapper} from "./column-mapping.js";
+import {describeMissingColumns} from "./column-messages.js";
 import {
-  formatInventoryImportMessage,
-  type InventoryImportLookupTables,
   type InventoryImportOptions,
   mapInventoryColumns,
   type ParsedInventoryTable,
   readInventoryRows
 } from "./list.js";
+import {formatInventoryImportMessage, type InventoryImportLookupTables} from "./messages.js";
 import {parseRawImportedTable, type RawImportedTableRow} from "./source.js";
 
 /** Reads the tables of a quote, in order. Throws if one is invalid. */
@@ -19,6 +19,9 @@ export function parseQuoteSections(
 ): ParsedInventoryTable[] {
   const mapColumns = createHeadingToFieldMapper("quote", tables.headings, options.columns);
   const source = parseRawImportedTable(text, "quote", mapColumns);
+  if (!mapColumns(source.headings).hasRequiredFields)
+    throw new Error(describeMissingColumns(mapInventoryColumns(source, "quote", tables, options), "quote", tables));
+
   const findColumn = (headings: readonly string[], id: string) =>
     mapColumns(headings).columns.find(({field}) => field === id)?.index;
 
@@ -36,7 +39,7 @@ export function parseQuoteSections(
     const hasNumbers = cells.some((cell) => /^\W*\d/.test(cell));
     const has = (field: string) => findColumn(cells, field) !== undefined;
     if (hasNumbers) section.rows.push(row);
-    else if (has("name") && has("price")) startSection(cells);
+    else if (mapColumns(cells).hasRequiredFields) startSection(cells);
     // A header for included parts has no price column, but priced rows can follow those parts.
     else if (has("name") && has("quantity")) {
       const isAligned = ["name", "quantity"].every(
@@ -50,7 +53,9 @@ export function parseQuoteSections(
 
   const filled = sections.filter(({rows}) => rows.length);
   if (!filled.length) throw new Error(formatInventoryImportMessage(tables, "empty"));
-  return filled.map((table) => readInventoryRows(mapInventoryColumns(table, mapColumns), "quote", tables));
+  return filled.map((table) =>
+    readInventoryRows(mapInventoryColumns(table, "quote", tables, options), "quote", tables)
+  );
 }
 
 /** Applies the second line of a header, which tells two columns apart with "(per unit)" and "(line total)". */

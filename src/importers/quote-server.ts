@@ -4,7 +4,7 @@ import {cumsum, greatest, max, sum} from "d3-array";
 import type {MessageParams} from "../lib/common/text/message-template.js";
 import type {MessageKey} from "../lib/inputs/catalog/messages.js";
 import {type ServerSize, serverParts} from "../lib/inputs/scenario/server-spec.js";
-import type {ItemDescription, TermTest} from "./quote-items.js";
+import {areBootDrives, type ItemDescription, type TermTest} from "./quote-items.js";
 
 export interface QuoteItem extends ItemDescription {
   readonly place: string;
@@ -128,9 +128,13 @@ function readOffer(items: readonly QuoteItem[], servers: readonly QuoteItem[], r
   if (sum(processors, countUnits) > MAX_SOCKETS * count)
     throw new AmbiguousQuoteError(describe("sockets", processors, {servers: count}));
 
+  const largestTB = max(hardware, ({drives, size}) => drives?.eachTB ?? size.diskTB) ?? 0;
+  const isBoot = (item: QuoteItem) =>
+    item.drives && areBootDrives({...item.drives, count: (item.drives.count * countUnits(item)) / count}, largestTB);
+
   const sizes = serverParts.flatMap((key) => {
     const total = (rows: readonly QuoteItem[]) =>
-      round(sum(rows, (item) => countUnits(item) * (item.size[key] ?? 0)) / count);
+      round(sum(rows, (item) => (isBoot(item) ? 0 : countUnits(item) * (item.size[key] ?? 0))) / count);
     const stated = round(main.size[key] ?? 0);
     const listed = total([...included]);
     const added = total(parts.filter((item) => !included.has(item)));
@@ -157,11 +161,11 @@ function readOffer(items: readonly QuoteItem[], servers: readonly QuoteItem[], r
     parts.filter((item) => !included.has(item))
   );
   note("included", [...included]);
+  const isOtherDrive = ({name, size}: QuoteItem) =>
+    !size.diskTB && /\d ?[GT]B/.test(name) && (mentions(name, "hdd") || /boot|BOSS|SSD|NVMe/i.test(name));
   note(
     "not-ssd",
-    parts.filter(
-      ({name, size}) => !size.diskTB && /\d ?[GT]B/.test(name) && (mentions(name, "hdd") || /boot|BOSS/i.test(name))
-    )
+    parts.filter((item) => isBoot(item) || isOtherDrive(item))
   );
   note("discount", discounts);
   note(

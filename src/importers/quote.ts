@@ -7,18 +7,17 @@ import {readTextTable, type TableParseOptions} from "../lib/common/text/tables.j
 import type {PriceBook} from "../lib/inputs/catalog/price-books.js";
 import {priceCsvParseOptions} from "../lib/inputs/catalog/price-csv.js";
 import {formatServerSpec, parseServerSpec, type ServerSize, serverParts} from "../lib/inputs/scenario/server-spec.js";
+import {IGNORE_COLUMN} from "./fields.js";
 import {
   buildInventoryParseOptions,
   type DetectedFormatAndColumnMapping,
-  formatInventoryImportMessage,
-  type InventoryImportLookupTables,
   type InventoryImportOptions,
-  listQuotedRowNames,
   type ParsedInventoryRow,
   type ParsedInventoryTable
 } from "./list.js";
-import {findCurrencyMentions, resolveQuoteCurrency} from "./quote-currency.js";
-import {createTermTest, describeItem} from "./quote-items.js";
+import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "./messages.js";
+import {findCurrencyMentions, findTitleCurrencies, resolveQuoteCurrency} from "./quote-currency.js";
+import {createTermTest, describeItem, type TermTest} from "./quote-items.js";
 import {findNetUnitPrices, getQuotedQuantity, hasPrice} from "./quote-prices.js";
 import {parseQuoteSections} from "./quote-sections.js";
 import {AmbiguousQuoteError, assembleServer, type QuoteItem, type QuoteReader} from "./quote-server.js";
@@ -65,6 +64,7 @@ export function buildPriceTableParseOptions(
 ): TableParseOptions {
   const quoteRules = buildInventoryParseOptions("quote", tables, options);
   return {
+    ...quoteRules,
     ...priceCsvParseOptions,
     isHeader: (names) => priceCsvParseOptions.isHeader(names) || quoteRules.isHeader(names)
   };
@@ -74,9 +74,14 @@ export function buildPriceTableParseOptions(
  * Returns whether an imported price file may be a vendor quote: either it has a quote's headings, or it lacks the "id"
  * column that a price book has.
  */
-export function mayBeVendorQuote(text: string, tables: InventoryImportLookupTables): boolean {
+export function mayBeVendorQuote(
+  text: string,
+  tables: InventoryImportLookupTables,
+  options?: InventoryImportOptions
+): boolean {
   if (!hasHeaderRow(text, {isHeader: (names) => names.includes("id")})) return true;
-  return !hasHeaderRow(text, priceCsvParseOptions) && hasHeaderRow(text, buildInventoryParseOptions("quote", tables));
+  const quoteRules = buildInventoryParseOptions("quote", tables, options);
+  return !hasHeaderRow(text, priceCsvParseOptions) && hasHeaderRow(text, quoteRules);
 }
 
 function hasHeaderRow(text: string, {isHeader}: Pick<TableParseOptions, "isHeader">): boolean {
@@ -86,7 +91,7 @@ function hasHeaderRow(text: string, {isHeader}: Pick<TableParseOptions, "isHeade
 /**
  * Parses a hardware vendor's quote, and proposes its server. Returns `undefined` if the text is not a quote.
  *
- * @throws Error that names the row and column of an invalid number, or a currency that has no exchange rate
+ * @throws Error that names a missing column, the cell of an invalid number, or a currency that has no exchange rate
  */
 export function parseVendorQuote(
   text: string,
@@ -94,8 +99,7 @@ export function parseVendorQuote(
   tables: InventoryImportLookupTables,
   options: InventoryImportOptions = {}
 ): VendorQuote | undefined {
-  const quoteRules = buildInventoryParseOptions("quote", tables, options);
-  if (hasHeaderRow(text, priceCsvParseOptions) || !hasHeaderRow(text, quoteRules)) return undefined;
+  if (!mayBeVendorQuote(text, tables, options)) return undefined;
 
   const reader: QuoteReader = {
     mentions: createTermTest(tables),
@@ -160,7 +164,8 @@ function readItems(
   // Rows without a name are subtotals, and rows with only a name are titles.
   const rows = table.rows.filter(({cell}) => cell("name") && (cell("price") || cell("quantity")));
   const items = rows.flatMap((row): QuoteItem | [] => {
-    const {place, name} = row;
+    const {place} = row;
+    const name = addCategory(row, table, mentions);
     const description = describeItem(name, mentions);
     const count = description.kind === "total" ? 0 : getQuotedQuantity(row);
     if (!count) return [];
@@ -173,6 +178,19 @@ function readItems(
     return {...description, place, name, count, usd: isDiscount ? -Math.abs(usd) : usd};
   });
   return {items, notes};
+}
+
+/** Returns a row's description, with the category from another column if only that says what its capacity is for. */
+function addCategory({name, cells}: ParsedInventoryRow, {layout}: ParsedInventoryTable, mentions: TermTest): string {
+  const {size, doubt} = describeItem(name, mentions);
+  const labels = layout.columns
+    .flatMap(({field, index}) => (field === IGNORE_COLUMN && cells[index]) || [])
+    .filter((label) => /^\D{2,30}$/.test(label));
+  const isPart = (size.diskTB && !size.cores) || doubt === "drive-type";
+  const category =
+    labels.find((label) => isPart && /\bboot\b|^OS\b/i.test(label)) ??
+    labels.find((label) => doubt === "drive-type" && mentions(label, "memory", "ssd", "hdd"));
+  return category ? `${category.replace(/^OS\b/i, "Boot")}: ${name}` : name;
 }
 
 /** Names the price IDs of the cloud instances and services that a quote mentions. */
@@ -193,8 +211,8 @@ function findDocumentCurrency({source, layout}: ParsedInventoryTable): string[][
     /price|currency|total|amount/i.test(field + heading)
   );
   const cells = source.rows.flatMap((row) => moneyColumns.map(({index}) => row.cells[index]));
-  const title = source.title.match(/(?:\bin|currency:?) +\S+|\(\w{3}\)|\p{Sc}/giu) ?? [];
-  const mentions = findCurrencyMentions([...title, ...moneyColumns.map(({heading}) => heading), ...cells].join(" "));
+  const inColumns = findCurrencyMentions([...moneyColumns.map(({heading}) => heading), ...cells].join(" "));
+  const mentions = [...findTitleCurrencies(source.title), ...inColumns];
   return [...new Map(mentions.map((codes) => [codes.join(), codes])).values()];
 }
 

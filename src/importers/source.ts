@@ -2,7 +2,7 @@
 
 import {MAX_TABLE_CELLS} from "../lib/common/text/delimited.js";
 import {type ImportedTableRow, type ParsedTextTable, readTextTable} from "../lib/common/text/tables.js";
-import {type HeaderRowFieldMapping, normalizeColumnHeading} from "./column-mapping.js";
+import {countMappedColumns, type HeaderRowFieldMapping, normalizeColumnHeading} from "./column-mapping.js";
 import type {InventoryFileKind} from "./fields.js";
 import {parseKubectlTables} from "./kubectl-tables.js";
 import {
@@ -11,6 +11,7 @@ import {
   isKubernetesObject,
   type KubernetesObjectMachineCounts
 } from "./kubernetes-objects.js";
+import {rearrangeMilestones} from "./milestone-layouts.js";
 import {flattenRecord, type ParsedJsonOrYamlObject, parseJsonOrYamlRecords, parseKeyValueRecords} from "./records.js";
 
 export const MAX_IMPORTED_LIST_ROWS = 50_000;
@@ -76,15 +77,22 @@ export function parseRawImportedTable(
   const table = readTable((names) => mapColumns(names).hasRequiredFields);
   if (table.header || !table.rows.length) return convertTable(table);
 
+  const isClusterHeading = (heading: string) => mapColumns([heading]).columns[0]?.field === "clusters";
+  const rearranged = list === "milestones" && rearrangeMilestones(table, readTable, isClusterHeading);
+  if (rearranged) return {...convertTable(table), ...rearranged};
+
   const blocks = convertRecords(parseKeyValueRecords(text, MAX_IMPORTED_LIST_ROWS), "key-value list");
   if (blocks.rows.length * blocks.headings.length > table.rows.length / 2) return blocks;
 
-  // A header has no numbers, and is wider than a title.
-  for (const minimumWidth of [5, 3, 2]) {
-    const guess = readTable(
-      (names) =>
-        names.filter(Boolean).length >= minimumWidth && names.every((name) => !name || /^[\p{L}#%]/u.test(name))
-    );
+  // A header has no numbers, and either has known headings or is wider than a title.
+  const isHeading = (name: string) => !name || /^[\p{L}#%\p{Sc}]/u.test(name);
+  const countKnown = (names: readonly string[]) => countMappedColumns(mapColumns(names));
+  const tests = [
+    (names: readonly string[]) => countKnown(names) >= 2,
+    ...[5, 3, 2].map((width) => (names: readonly string[]) => names.filter(Boolean).length >= width)
+  ];
+  for (const test of tests) {
+    const guess = readTable((names) => names.every(isHeading) && test(names));
     if (guess.header) return convertTable(guess);
   }
   return {...convertTable(table), headings: table.rows[0]?.cells ?? []};

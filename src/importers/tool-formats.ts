@@ -170,5 +170,6 @@ export const toolOutputFormatsByFileKind: Readonly<Record<InventoryFileKind, rea
       columns: {"metadata.name": "name", "spec.hardware.cpus": "vcpu", "spec.hardware.memory": "memoryBytes"}
     }
   ],
+  milestones: [],
   quote: []
 };

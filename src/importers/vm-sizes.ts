@@ -4,18 +4,19 @@ import {groups, sort} from "d3-array";
 import {formatCount} from "../lib/common/text/format.js";
 import type {MessageId} from "../lib/inputs/catalog/names.js";
 import {formatNodeShape, isValidVmSizeName, parseNodeShape} from "../lib/inputs/scenario/vm-sizes.js";
+import {listSpareColumns} from "./column-hints.js";
 import {
-  formatInventoryImportMessage,
-  type InventoryImportLookupTables,
   type InventoryImportOptions,
   type InventoryImportResult,
-  listQuotedRowNames,
   type ParsedInventoryRow,
   type ParsedInventoryTable,
   parseInventoryTable
 } from "./list.js";
+import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "./messages.js";
+import {readVmSizePrices} from "./vm-size-prices.js";
 
 interface ListedVmSize {
+  readonly row: ParsedInventoryRow;
   readonly name: string;
   /** The vCPU and GiB, such as "8x32". */
   readonly shape: string;
@@ -36,17 +37,25 @@ export function parseVmSizeList(
 ): InventoryImportResult<string[]> {
   const table = parseInventoryTable(text, "vmSizes", tables, options);
   const {rows, notes, layout} = table;
-  const note = (id: MessageId, skipped: readonly ListedVmSize[]) => {
+  const note = (id: MessageId, skipped: readonly {name: string}[]) => {
     if (skipped.length) notes.push(formatInventoryImportMessage(tables, id, {names: listQuotedRowNames(skipped)}));
   };
 
   const isInMiB = hasUnlabeledMiB(table);
   if (isInMiB) notes.push(formatInventoryImportMessage(tables, "sizes/mib", {heading: table.getHeading("memoryGiB")}));
-  const listed = rows.map((row): ListedVmSize => {
-    const {vcpu, memoryGiB} = parseSize(row);
-    const roundedGiB = Math.floor((100 * memoryGiB) / (isInMiB ? 1024 : 1) + 1e-9) / 100;
-    return {name: row.name, shape: formatNodeShape({vcpu, memoryGiB: roundedGiB})};
-  });
+  const gpus = listSpareColumns(table.source, layout.columns).find(({heading}) =>
+    /^(?:# ?)?v?gpus?(?: count)?$/i.test(heading)
+  );
+  const withGpu = rows.filter(({cells}) => gpus && /[1-9]|^yes$/i.test(cells[gpus.index] ?? ""));
+  note("sizes/gpu", withGpu);
+
+  const listed = rows
+    .filter((row) => !withGpu.includes(row))
+    .map((row): ListedVmSize => {
+      const {vcpu, memoryGiB} = parseSize(row);
+      const roundedGiB = Math.floor((100 * memoryGiB) / (isInMiB ? 1024 : 1) + 1e-9) / 100;
+      return {row, name: row.name, shape: formatNodeShape({vcpu, memoryGiB: roundedGiB})};
+    });
 
   const usable = listed.filter(({shape}) => parseNodeShape(shape));
   note(
@@ -67,8 +76,17 @@ export function parseVmSizeList(
 
   const unnamed = sizes.filter(({name}) => !isValidVmSizeName(name));
   note("sizes/unnamed", unnamed);
-  const value = sizes.map((size) => (unnamed.includes(size) ? size.shape : `${size.name}=${size.shape}`));
-  notes.push(formatInventoryImportMessage(tables, "sizes/read", {sizes: value.join(", ")}));
+  const prices = readVmSizePrices(
+    sizes.map(({row}) => row),
+    table,
+    tables,
+    options
+  );
+  const value = sizes.map((size) => {
+    const usd = prices.usdByRow.get(size.row);
+    return `${unnamed.includes(size) ? "" : `${size.name}=`}${size.shape}${usd === undefined ? "" : `@${usd}`}`;
+  });
+  notes.push(...prices.notes, formatInventoryImportMessage(tables, "sizes/read", {sizes: value.join(", ")}));
   return {value, notes, totals: formatCount(value.length, "VM sizes"), layout};
 }
 

@@ -3,12 +3,13 @@
 import {readdirSync, readFileSync} from "node:fs";
 import {parseClusterList} from "../../src/importers/clusters.js";
 import {parseHostList} from "../../src/importers/hosts.js";
+import {parseMilestoneList} from "../../src/importers/milestones.js";
 import {parseVendorQuote} from "../../src/importers/quote.js";
+import {parseVmSizeList} from "../../src/importers/vm-sizes.js";
 import {parseComparisonQuery} from "../../src/lib/analyses/compare/link.js";
 import {parseWorkloadClusterQuery} from "../../src/lib/analyses/workload/fields.js";
 import {parseGrowthSettingsFile, parseScenarioFile} from "../../src/lib/inputs/scenario/file.js";
 import {parseScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
-import {parseMilestonesTable} from "../../src/lib/inputs/scenario/milestones-table.js";
 import {formatPriceBookCsv, loadCustomPriceBook} from "../../src/lib/model/cost/custom-price-book.js";
 import {plan} from "../../src/lib/model/plan/plan.js";
 import {validateFlagsAndServiceAccounts} from "../../src/operations/config/check/check.js";
@@ -53,9 +54,10 @@ export const readers: readonly Reader[] = [
   {name: "growth files", texts: ['{"clustersPercent": 30, "horizon": 24}'], read: parseGrowthSettingsFile},
   {
     name: "milestones",
-    texts: ["date\tclusters\tmachines\n2027-01\t300\t6000\n2027-07-15\t400\t8000"],
-    read: parseMilestonesTable
+    texts: ["date\tclusters\tmachines\n2027-01\t300\t6000\n2027-07-15\t400\t8000", list("milestones-across.csv")],
+    read: (text) => parseMilestoneList(text, operations)
   },
+  {name: "VM sizes", texts: [list("sizes-with-prices.csv")], read: (text) => parseVmSizeList(text, operations)},
   {
     name: "price books",
     texts: [formatPriceBookCsv(book).split("\r\n").slice(0, 60).join("\r\n")],

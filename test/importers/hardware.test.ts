@@ -9,12 +9,12 @@ import {
   formatScenarioQuery,
   parseScenarioQuery
 } from "../../src/lib/inputs/scenario/link.js";
-import {parseMilestonesTable} from "../../src/lib/inputs/scenario/milestones-table.js";
 import {parseFieldText} from "../../src/lib/inputs/scenario/parse.js";
 import {findConflictBetweenScenarioFields} from "../../src/lib/inputs/scenario/scenario.js";
 import {plan} from "../../src/lib/model/plan/plan.js";
 import {parseClusterSnapshot} from "../../src/operations/health-check/snapshot.js";
 import {catalog, operations, priceBook, pricedCatalog} from "../support/library.js";
+import {parseMilestonesTable} from "../support/milestones.js";
 
 const book = await priceBook("onprem");
 const onprem = await pricedCatalog("onprem");
@@ -158,8 +158,10 @@ describe("milestones by year", () => {
     });
   });
 
-  test("are refused if another column has the month", () => {
-    expect(parseMilestonesTable("Year,Month,Clusters\n2027,6,40")).toHaveProperty("problem");
+  test("take the month from another column", () => {
+    expect(parseMilestonesTable("Year,Month,Clusters\n2027,6,40")).toEqual({
+      milestones: [{date: "2027-06-01", clusters: 40}]
+    });
   });
 });
 

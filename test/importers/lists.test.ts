@@ -126,11 +126,7 @@ describe("list import in headroom plan", () => {
     ["classes", "name,nodes\n", "must have at least one usable row"],
     ["own-hosts", "host,cores,memory\na,64,524288\n", "row 2, column memory: must be a number from 1 to 30000"],
     ["own-hosts", `host,cores,memory\n${sizes}`, "must have at most 10 host types, got 11"],
-    [
-      "own-hosts",
-      "tanzu.csv",
-      'the columns "name", "cores" and "memory GiB" (or the RVTools vHost columns), got "name'
-    ],
+    ["own-hosts", "tanzu.csv", 'no column for "Cores" and "Memory". Its headings are "name'],
     // Three servers cost $41,729.25. Each has 512 + 4 × 64 GB of memory and two drives.
     [
       "book",

@@ -1,7 +1,8 @@
 // Previews a vendor's quote, and applies its server price once the user accepts it.
 
 import {html} from "htl";
-import {detectInventoryFormatAndColumns, type InventoryImportLookupTables} from "../../importers/list.js";
+import {detectInventoryFormatAndColumns} from "../../importers/list.js";
+import type {InventoryImportLookupTables} from "../../importers/messages.js";
 import {type PricedServer, parseVendorQuote, toPriceOverrides} from "../../importers/quote.js";
 import type {DecodedTableText} from "../../lib/common/text/files.js";
 import type {PriceBook} from "../../lib/inputs/catalog/price-books.js";
@@ -25,10 +26,7 @@ export function openVendorQuoteImportPreview(
     inspect: (columns) => detectInventoryFormatAndColumns(text, "quote", tables, {columns}).layout,
     read(columns) {
       const quote = parseVendorQuote(text, book, tables, {columns, scenario});
-      if (!quote)
-        throw new Error(
-          'a price book requires an "id" column. To import a quote, map its description and unit price columns'
-        );
+      if (!quote) throw new Error("is not a quote without its description and unit price columns");
 
       const {form, readServer} = createServerForm(quote.server);
       const apply = () => {

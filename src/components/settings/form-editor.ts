@@ -145,19 +145,6 @@ export function createMultiValueSettingEditor(
     add?.focus();
   }
 
-  function pasteTable(event: ClipboardEvent): void {
-    const text = event.clipboardData?.getData("text/plain") ?? "";
-    if (!form.fromTable || !/[\t\n]/.test(text.trim())) return;
-
-    event.preventDefault();
-    try {
-      replaceRows(form.fromTable(text));
-    } catch (error) {
-      if (!(error instanceof FormError)) throw error;
-      showError(error);
-    }
-  }
-
   function show(next: ScenarioFormContext): void {
     context = next;
     const saved = form.toRows(context);
@@ -174,7 +161,6 @@ export function createMultiValueSettingEditor(
   const title = el("span", "form-title", label);
   const children = layout === "inline" ? [title, body, hint] : [title, hint, body, add];
   const element = el("div", {class: `form as-${layout}`, role: "group", "aria-label": label}, children, message);
-  element.addEventListener("paste", pasteTable);
   if (!form.hint) element.title = help;
   return Object.assign(element, {show});
 }

@@ -103,12 +103,19 @@ function detectDayMonthOrder(column: readonly DateInterpretations[]): "dayFirst"
 }
 
 const TIME_SUFFIX = /[T ]\d{1,2}:\d\d(?::\d\d(?:[.,]\d+)?)?(?: ?[AP]M)?(?: ?(?:Z|UTC|[+-]\d\d:?\d\d))?$/i;
+/** Matches what a forecast adds to a year, as in "CY2027", "2027E" or "2027 (est.)". */
+const FORECAST_MARK = /^CY ?(?=\d{4})|(?<=\d{4})(?:[AEFP*]| ?\((?:est\w*\.?|plan(?:ned)?|forecast|target|actual)\))$/i;
+const YEAR_END = /^(?:end(?: of)?|EOY|YE|year[ -]end)[ -]?(\d{4})$/i;
 const MAX_DATE_LENGTH = 60;
 /** Matches a date such as 2027.1, which is either January or 2027.10 after a spreadsheet treated it as a number. */
 const JANUARY_OR_OCTOBER = /^(\d{4})\.1$/;
 
 function interpretDate(text: string): DateInterpretations {
-  const plain = normalizePastedText(text.slice(0, MAX_DATE_LENGTH)).replace(/\s+/g, " ").replace(TIME_SUFFIX, "");
+  const plain = normalizePastedText(text.slice(0, MAX_DATE_LENGTH))
+    .replace(/\s+/g, " ")
+    .replace(TIME_SUFFIX, "")
+    .replace(FORECAST_MARK, "")
+    .replace(YEAR_END, "$1-12-31");
   if (JANUARY_OR_OCTOBER.test(plain)) return {};
   const [, year, , month, day] = /^(\d{4})(?:([-/.])(\d{1,2})(?:\2(\d{1,2}))?)?$/.exec(plain) ?? [];
   if (year) return toUnambiguous(month ? buildIsoDate(year, month, day) : year);
@@ -157,6 +164,7 @@ function parseNamedDate(text: string): string | undefined {
   if (!word || extraWords.length || extraNumbers.length) return undefined;
 
   if (QUARTER.test(word)) return second && parseQuarter(first, second);
+  if (word === "h") return second && parseHalf(first, second);
   const month = monthNames.findIndex((names) => names.some((name) => word.length > 2 && name.startsWith(word))) + 1;
   if (!month) return undefined;
   if (second)
@@ -168,6 +176,12 @@ function parseNamedDate(text: string): string | undefined {
 function parseQuarter(first: string, second: string): string | undefined {
   const [quarter, year] = first.length === 1 ? [first, second] : [second, first];
   return /^[1-4]$/.test(quarter) ? buildIsoDate(year, `${3 * Number(quarter) - 2}`) : undefined;
+}
+
+/** Returns the first month of a half year, such as H2 2027. */
+function parseHalf(first: string, second: string): string | undefined {
+  const [half, year] = first.length === 1 ? [first, second] : [second, first];
+  return /^[12]$/.test(half) ? buildIsoDate(year, `${6 * Number(half) - 5}`) : undefined;
 }
 
 /** Builds an ISO month or date, or returns `undefined` if it does not exist. Two-digit years are in the 2000s. */

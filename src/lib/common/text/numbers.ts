@@ -1,5 +1,6 @@
 // Parses numbers in the formats that people and programs write, and rejects ambiguous ones instead of guessing.
 
+import {extent} from "d3-array";
 import {normalizePastedText, quoteForMessage} from "./parse.js";
 
 type DecimalMark = "." | ",";
@@ -67,6 +68,25 @@ export function detectDecimalSeparator(cells: Iterable<string>): DecimalMark | u
     if (mark === "." || mark === ",") marks.add(mark);
   }
   return marks.size === 1 ? [...marks][0] : undefined;
+}
+
+/**
+ * Infers the decimal separator from the size of a column's other numbers: 1,024 is a thousand beside 512, but 1.920 is
+ * a decimal beside 4. Returns `undefined` unless exactly one reading is within a factor of 10 of them.
+ */
+export function inferDecimalSeparatorFromSizes(cells: readonly string[]): DecimalMark | undefined {
+  const readings = cells.map((cell) => ({cell, values: listPossibleValues(cell, {})}));
+  const clear = readings.flatMap(({values}) => (values.length === 1 && values[0] ? values : []));
+  const [low, high] = extent(clear);
+  const unclear = readings.filter(({values}) => values.length > 1);
+  if (low === undefined || !unclear.length) return undefined;
+
+  const fits = (decimal: DecimalMark) =>
+    unclear.some(({cell}) =>
+      listPossibleValues(cell, {decimal}).every((value) => value > low / 10 && value < high * 10)
+    );
+  const marks = ([".", ","] as const).filter(fits);
+  return marks.length === 1 ? marks[0] : undefined;
 }
 
 const oppositeMark: Readonly<Record<string, DecimalMark>> = {".": ",", ",": "."};

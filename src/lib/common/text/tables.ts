@@ -15,12 +15,25 @@ export interface TableParseOptions {
   readonly columns: string;
   /** Returns whether a row is the header. The cells have been normalized to lowercase names with underscores. */
   readonly isHeader: (names: readonly string[]) => boolean;
-  /** The name of the date column, if the table has one. */
-  readonly dates?: string;
+  /** Counts the known headings in a row. If no sheet of a workbook has the header, the sheet with the most is read. */
+  readonly countKnownHeadings?: (names: readonly string[]) => number;
+  /** Returns the index of the date column in a header, if the table has one. */
+  readonly findDateColumn?: (names: readonly string[]) => number | undefined;
+  /** Returns how to add another sheet's columns to the table, given both headers, or `undefined` if it has none to add. */
+  readonly findJoin?: (names: readonly string[], otherNames: readonly string[]) => SheetJoin | undefined;
+  /** Whether a workbook's numbers that are formatted as dollars get a dollar sign, as those in other currencies do. */
+  readonly keepsDollarSigns?: boolean;
   /**
    * The maximum number of rows to read. Set it above the limit on data rows, to leave room for rows such as "Total".
    */
   readonly maxRows?: number;
+}
+
+/** The column indexes by which the rows of two sheets are matched, and those of the other sheet's columns to add. */
+export interface SheetJoin {
+  readonly key: number;
+  readonly otherKey: number;
+  readonly columns: readonly number[];
 }
 
 /** A data row of an imported table. */

@@ -3,11 +3,14 @@
 /** Matches a currency in a format code: `[$CHF-807]`, a quoted code or name, or any symbol other than a dollar sign. */
 const FORMAT_CURRENCY = /\[\$(?!\$|USD)([^\]-]+)|&quot; ?(?!USD)([A-Z]{3}|円|元|kr|zł|Kč)\.? ?&quot;|(?!\$)(\p{Sc})/u;
 
-/** Returns the currency of each cell style, by style index. It is `undefined` for dollars and plain numbers. */
-export function listCurrencyByCellStyle(stylesXml: string): (string | undefined)[] {
+/** Returns the currency of each cell style, by style index. It is `undefined` for plain numbers, and by default for dollars. */
+export function listCurrencyByCellStyle(stylesXml: string, includesDollars = false): (string | undefined)[] {
   const getFormatId = (tag: string) => /\bnumFmtId="(\d+)"/.exec(tag)?.[1];
   const currencies = new Map(
-    (stylesXml.match(/<(?:\w+:)?numFmt\b[^>]*>/g) ?? []).map((tag) => [getFormatId(tag), findCurrency(tag)])
+    (stylesXml.match(/<(?:\w+:)?numFmt\b[^>]*>/g) ?? []).map((tag) => [
+      getFormatId(tag),
+      findCurrency(tag) ?? (includesDollars && /\$(?!-)/.test(tag) ? "$" : undefined)
+    ])
   );
   const [, cellStyles = ""] = stylesXml.split(/<\/?(?:\w+:)?cellXfs\b/);
   return (cellStyles.match(/<(?:\w+:)?xf\b[^>]*>/g) ?? []).map((tag) => currencies.get(getFormatId(tag)));

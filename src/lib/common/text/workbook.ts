@@ -1,5 +1,6 @@
 // Converts a sheet of an Excel workbook to CSV. This module is imported only when a user opens a workbook.
 
+import {greatest, max} from "d3-array";
 import {csvFormatRows} from "d3-dsv";
 import {strFromU8, strToU8, type UnzipFileInfo, unzipSync, zipSync} from "fflate";
 import readSheets, {type Sheet} from "read-excel-file/universal";
@@ -9,48 +10,77 @@ import {truncateErrorMessageList} from "./format.js";
 import {getErrorMessage} from "./parse.js";
 import {normalizeColumnName, type TableParseOptions} from "./tables.js";
 import {appendCurrencyToNumericCells, listCurrencyByCellStyle} from "./workbook-currencies.js";
+import {findSheetLink, joinSheets} from "./workbook-join.js";
 
 /**
- * Converts one sheet of an Excel workbook to CSV: the sheet that has the required columns, or else the only nonempty
- * sheet. Row numbers are preserved, and the returned notes list any hidden rows.
+ * Converts one sheet of an Excel workbook to CSV: the sheet that has the required columns, or else the likeliest sheet.
+ * Row numbers are preserved, and the returned notes list any hidden rows.
  *
  * @throws Error if no sheet matches or the workbook cannot be read
  */
 export async function convertWorkbookToCsv(bytes: Uint8Array, spec: TableParseOptions): Promise<DecodedTableText> {
   // Choose the sheet by its first rows, so that large unrelated sheets are never parsed in full.
   const {files, sheetSizes} = unzipWorkbook(bytes);
-  const sheets = (await readAllSheets(files)).filter(({data}) => data?.length); // Chart sheets have no data.
-  const preview =
-    sheets.find((candidate) => findHeader(candidate, spec)) ?? (sheets.length === 1 ? sheets[0] : undefined);
+  const sheets = (await readAllSheets(files, spec)).filter(({data}) => data?.length); // Chart sheets have no data.
+  let preview = sheets.find((candidate) => findHeader(candidate, spec));
+  if (!preview && sheets.length !== 1) rejectOversize(Math.max(0, ...sheetSizes.values()));
+  preview ??= findLikeliestSheet(sheets, spec);
   if (!preview) {
-    rejectOversize(Math.max(0, ...sheetSizes.values()));
     const names = sheets.map((candidate) => JSON.stringify(candidate.sheet)).join(", ");
     throw new Error(`must have a sheet with the columns ${spec.columns} (sheets found: ${names || "none"})`);
   }
 
-  const [, truncatedPath] = String(preview.data.at(-1)?.[0]).split(TRUNCATION_MARKER);
-  const completeSheets = truncatedPath
-    ? await readAllSheets({...files, ...unzipFiles(bytes, ({name}) => name === truncatedPath)})
-    : sheets;
-  const sheet = completeSheets.find((candidate) => candidate.sheet === preview.sheet) ?? preview;
+  const readCompletely = async (start: Sheet) => {
+    const [, path] = String(start.data.at(-1)?.[0]).split(TRUNCATION_MARKER);
+    const complete = path ? await readAllSheets({...files, ...unzipFiles(bytes, ({name}) => name === path)}, spec) : [];
+    return complete.find((candidate) => candidate.sheet === start.sheet) ?? start;
+  };
+  const sheet = await readCompletely(preview);
 
-  const dateColumn = spec.dates === undefined ? -1 : (findHeader(sheet, spec)?.indexOf(spec.dates) ?? 0);
+  const header = findHeader(sheet, spec);
+  const dateColumn = spec.findDateColumn && (header ? spec.findDateColumn(header) : 0);
   const epoch = uses1904DateSystem(files) ? Date.UTC(1904, 0, 1) : Date.UTC(1899, 11, 30);
-  const rows = sheet.data.map((cells) =>
-    cells.map((cell, index) =>
-      cell === HIDDEN_ROW_MARKER ? "" : formatSheetCell(index === dateColumn ? convertSerialDate(cell, epoch) : cell)
-    )
-  );
+  const formatRows = ({data}: Sheet) =>
+    data.map((cells) =>
+      cells.map((cell, index) =>
+        cell === HIDDEN_ROW_MARKER ? "" : formatSheetCell(index === dateColumn ? convertSerialDate(cell, epoch) : cell)
+      )
+    );
+  const rows = formatRows(sheet);
 
   const hiddenRowNotes = rows.flatMap((cells, index) =>
     sheet.data[index]?.includes(HIDDEN_ROW_MARKER) && cells.some(Boolean) ? `included hidden row ${index + 1}` : []
   );
   const sheetNotes = sheets.length > 1 ? [`used the sheet ${JSON.stringify(sheet.sheet)}`] : [];
-  return {text: csvFormatRows(rows), notes: [...sheetNotes, ...truncateErrorMessageList(hiddenRowNotes)]};
+  const notes = [...sheetNotes, ...truncateErrorMessageList(hiddenRowNotes)];
+
+  for (const other of sheets.filter((candidate) => candidate !== preview)) {
+    const link = header && findSheetLink(header, formatRows(other), spec);
+    if (!link) continue;
+    const joined = joinSheets(rows, formatRows(await readCompletely(other)), link, spec);
+    const name = JSON.stringify(other.sheet);
+    if (joined) return {text: csvFormatRows(joined), notes: [...notes, `added the usage from the sheet ${name}`]};
+    notes.push(`ignored the usage in the sheet ${name}, because it does not list every row exactly once`);
+  }
+  return {text: csvFormatRows(rows), notes};
 }
 
-function findHeader({data}: Sheet, {isHeader}: TableParseOptions): string[] | undefined {
-  return data.map((cells) => cells.map((cell) => normalizeColumnName(formatSheetCell(cell)))).find(isHeader);
+const listNames = ({data}: Sheet) =>
+  data.map((cells) => cells.map((cell) => normalizeColumnName(formatSheetCell(cell))));
+
+function findHeader(sheet: Sheet, {isHeader}: TableParseOptions): string[] | undefined {
+  return listNames(sheet).find(isHeader);
+}
+
+/** Returns the sheet with the most known headings in one row, and then the largest, so that its columns can be mapped. */
+function findLikeliestSheet(sheets: readonly Sheet[], {countKnownHeadings}: TableParseOptions): Sheet | undefined {
+  if (!countKnownHeadings) return sheets.length === 1 ? sheets[0] : undefined;
+  const scored = sheets.map((sheet) => ({
+    sheet,
+    known: max(listNames(sheet), countKnownHeadings) ?? 0,
+    cells: sheet.data.flat().length
+  }));
+  return greatest(scored, (a, b) => a.known - b.known || a.cells - b.cells)?.sheet;
 }
 
 type SheetCell = Sheet["data"][number][number] | Date;
@@ -119,8 +149,8 @@ function rejectOversize(bytes: number, maxBytes?: number): void {
 /**
  * Reads the cells of all sheets. The files are rezipped uncompressed, so that the XLSX library starts no Web Worker.
  */
-async function readAllSheets(files: WorkbookFiles): Promise<Sheet[]> {
-  const currencies = listCurrencyByCellStyle(strFromU8(files["xl/styles.xml"] ?? new Uint8Array()));
+async function readAllSheets(files: WorkbookFiles, {keepsDollarSigns}: TableParseOptions): Promise<Sheet[]> {
+  const currencies = listCurrencyByCellStyle(strFromU8(files["xl/styles.xml"] ?? new Uint8Array()), keepsDollarSigns);
   const preprocess = (name: string, file: Uint8Array) =>
     isSheet(name)
       ? strToU8(appendCurrencyToNumericCells(normalizeSheetXml(file), currencies))

@@ -6,5 +6,5 @@ import type {TableParseOptions} from "../../common/text/tables.js";
 export const priceCsvParseOptions: TableParseOptions = {
   columns: "id and usd, or id and likely",
   isHeader: (names) => names.includes("id") && (names.includes("usd") || names.includes("likely")),
-  dates: "as_of"
+  findDateColumn: (names) => names.indexOf("as_of")
 };

@@ -5,7 +5,8 @@ import {
   DATE_FORMAT_DESCRIPTION,
   type DateParseResult,
   expandToFullDate,
-  omitDayIfFirstOfMonth
+  omitDayIfFirstOfMonth,
+  parsePartialDate
 } from "../../common/text/dates.js";
 import {type NumberParseOptions, parseLocalizedNumber} from "../../common/text/numbers.js";
 import {isObject} from "../../common/text/parse.js";
@@ -71,13 +72,16 @@ export function parseMilestoneRows(
     if (typeof parsed === "string") return {problem: `${row.place}: ${parsed}`};
     milestones.push(parsed);
   }
-  return dateTexts.some(isYear)
+  return dateTexts.some(parseYear)
     ? {milestones, notes: ["read each year as January 1. For year-end counts, write months such as 2027-12"]}
     : {milestones};
 }
 
-/** Data frames write a year as "2027.0". */
-const isYear = (text: string) => /^\d{4}(?:\.0)?$/.test(text.trim());
+/** Returns the year that a text consists of, or `undefined`. Data frames write a year as "2027.0". */
+function parseYear(text: string): string | undefined {
+  const parsed = parsePartialDate(text.trim().replace(/\.0$/, ""));
+  return "date" in parsed && parsed.date.length === 4 ? parsed.date : undefined;
+}
 
 /** The number and date conventions that were detected for a table of milestones. */
 interface CellFormats {
@@ -96,10 +100,8 @@ function parseMilestoneRow(
   const surplus = extraCells.find(Boolean)?.slice(0, 40);
   if (surplus !== undefined)
     return `must contain only date, clusters and machines, got the extra value ${JSON.stringify(surplus)}`;
-  const parsed = expandToFullDate(
-    isYear(dateText) ? {date: `${Number(dateText)}-01`} : formats.parseDateCell(dateText),
-    dateText
-  );
+  const year = parseYear(dateText);
+  const parsed = expandToFullDate(year ? {date: `${year}-01`} : formats.parseDateCell(dateText), dateText);
   if ("problem" in parsed) return `date ${parsed.problem}`;
   const {date} = parsed;
   if (previous && date <= previous.date)

@@ -3,8 +3,8 @@ import {describe, expect, test} from "vitest";
 import {parseDate} from "../../../../src/lib/common/text/dates.js";
 import type {FleetSizeMilestone} from "../../../../src/lib/inputs/scenario/field-kinds.js";
 import {formatMilestones, parseMilestones, validateMilestones} from "../../../../src/lib/inputs/scenario/milestones.js";
-import {parseMilestonesTable} from "../../../../src/lib/inputs/scenario/milestones-table.js";
 import {addDays, addMonths, countDaysBetweenIsoDates} from "../../../../src/lib/model/base/forecast-dates.js";
+import {parseMilestonesTable} from "../../../support/milestones.js";
 
 describe("date parsing and arithmetic", () => {
   test("parses days and months in ISO, US and German formats", () => {
@@ -109,7 +109,9 @@ describe("a list of growth milestones (fleet sizes by date)", () => {
         });
         expect(parseMilestones(formatMilestones(milestones))).toEqual({milestones});
         const lines = milestones.map(({date, clusters, machines}) => [date, clusters, machines].join("\t"));
-        expect(parseMilestonesTable(["date\tclusters\tmachines", ...lines].join("\n"))).toEqual({milestones});
+        expect(parseMilestonesTable(["date\tclusters\tmachines", ...lines].join("\n"))).toEqual(
+          lines.length ? {milestones} : {problem: expect.stringContaining("at least one usable row")}
+        );
         expect(validateMilestones(JSON.parse(JSON.stringify(milestones)))).toEqual({milestones});
       })
     );

@@ -2,7 +2,7 @@ import {strFromU8, strToU8, unzipSync, zipSync} from "fflate";
 import {describe, expect, test} from "vitest";
 import writeExcelFile, {type SheetData} from "write-excel-file/universal";
 import {decodeTableFile} from "../../../../src/lib/common/text/table-file.js";
-import {milestonesImportRules, parseMilestonesTable} from "../../../../src/lib/inputs/scenario/milestones-table.js";
+import {milestonesImportRules, parseMilestonesTable} from "../../../support/milestones.js";
 
 async function workbook(sheets: Readonly<Record<string, SheetData>>): Promise<Uint8Array> {
   const blob = await writeExcelFile(Object.entries(sheets).map(([sheet, data]) => ({sheet, data}))).toBlob();
@@ -41,7 +41,7 @@ describe("Excel workbook import", () => {
     expect(text.split("\n")[3]).toBe("now,2027-01-01,300,6000");
   });
 
-  test("selects the sheet with the required columns, or lists the sheets it found", async () => {
+  test("selects the sheet with the required columns, or else the one with the most known headings", async () => {
     const notes: SheetData = [
       ["Who", "What"],
       ["Ada", 1.125]
@@ -49,9 +49,9 @@ describe("Excel workbook import", () => {
     const found = await decodeTableFile(await workbook({Notes: notes, Fleet: fleet, Empty: []}), milestonesImportRules);
     expect(found.notes).toEqual(['used the sheet "Fleet"']);
     expect(parseMilestonesTable(found.text)).toEqual({milestones});
-    expect(await readError(await workbook({Notes: notes, Others: notes}))).toBe(
-      'must have a sheet with the columns date, clusters and machines (sheets found: "Notes", "Others")'
-    );
+    const misnamed: SheetData = [["Date", "Sites"]];
+    const likeliest = await decodeTableFile(await workbook({Notes: notes, Plan: misnamed}), milestonesImportRules);
+    expect(likeliest.notes).toEqual(['used the sheet "Plan"']);
     expect(await readError(await workbook({Empty: []}))).toContain("(sheets found: none)");
   });
 

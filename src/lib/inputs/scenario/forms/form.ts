@@ -66,12 +66,6 @@ export interface SettingFormDefinition {
   /** Adjusts the other rows after the row at `index` was edited. */
   readonly afterEdit?: (rows: readonly FormRowValues[], index: number) => readonly FormRowValues[];
   /**
-   * Parses a table that was pasted into an input, and returns the rows that replace all of the form's rows.
-   *
-   * @throws FormError if the table is invalid
-   */
-  readonly fromTable?: (text: string) => readonly FormRowValues[];
-  /**
    * Converts the rows to a scenario change.
    *
    * @throws FormError if the rows are invalid

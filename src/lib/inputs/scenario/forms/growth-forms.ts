@@ -5,7 +5,6 @@ import type {FleetSizeMilestone} from "../field-kinds.js";
 import {scenarioFields} from "../fields.js";
 import {eventClusterRange, formatGrowthEvent, listGrowthEvents} from "../growth-events.js";
 import {parseMilestoneRows} from "../milestones.js";
-import {parseMilestonesTable} from "../milestones-table.js";
 import {
   formatProfileGrowth,
   indexProfileGrowth,
@@ -63,11 +62,6 @@ const milestonesForm: SettingFormDefinition = {
     {name: "machines", label: "Machines", placeholder: "Auto"}
   ],
   toRows: ({scenario}) => scenario.milestones.map(toMilestoneRow),
-  fromTable(text) {
-    const parsed = parseMilestonesTable(text);
-    if ("problem" in parsed) throw new FormError(`${scenarioFields.milestones.label}, ${parsed.problem}.`);
-    return parsed.milestones.map(toMilestoneRow);
-  },
   toChanges(rows) {
     const tableRows = rows.map(({date = "", clusters = "", machines = ""}, index) => ({
       place: `row ${index + 1}`,

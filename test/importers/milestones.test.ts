@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {parseMilestonesTable} from "../../../../src/lib/inputs/scenario/milestones-table.js";
+import {parseMilestonesTable} from "../support/milestones.js";
 
 const expectedMilestones = [
   {date: "2027-01-01", clusters: 300, machines: 6_000},
@@ -20,9 +20,8 @@ describe("milestone table import", () => {
       expect(parseMilestonesTable(text)).toEqual({milestones: expectedMilestones});
   });
 
-  test("returns no milestones for blank text", () => {
-    expect(parseMilestonesTable("")).toEqual({milestones: []});
-    expect(parseMilestonesTable(" \n\t\n")).toEqual({milestones: []});
+  test("refuses blank text", () => {
+    for (const text of ["", " \n\t\n"]) expect(parseMilestonesTable(text)).toEqual({problem: "is empty"});
   });
 
   test("reads a table with a single row", () => {
