@@ -24,10 +24,12 @@
 
 # Its Prometheus finds rules and monitors by these labels. It reads no scheduler, and its kube-state-metrics no Clusters and
 # Machines: what asks for these would be silent for ever. Source: kommander-applications v2.17.1, kube-prometheus-stack 82.13.6;
-# docs.d2iq.com, nkp create cluster nutanix and nkp create nodepool nutanix.
+# docs.d2iq.com, nkp create cluster nutanix and nkp create nodepool nutanix. The registry flags are from the CLI reference of NKP 2.19, and the
+# NKPCluster is from kommander-applications, common/nkpcluster.
 - id: nkp
-  asks: &nkp-variables [CSI_STORAGE_CONTAINER, MANAGEMENT_CLUSTER_NAME, MANAGEMENT_ENDPOINT_IP, MANAGEMENT_LOAD_BALANCER_RANGE, NKP_IMAGE, NUTANIX_ENDPOINT, NUTANIX_PASSWORD, NUTANIX_PRISM_ELEMENT_CLUSTER_NAME, NUTANIX_SUBNET_NAME, NUTANIX_USER, SSH_PUBLIC_KEY_FILE, WORKSPACE_NAMESPACE]
+  asks: &nkp-variables [CSI_STORAGE_CONTAINER, MANAGEMENT_CLUSTER_NAME, MANAGEMENT_ENDPOINT_IP, MANAGEMENT_LOAD_BALANCER_RANGE, NKP_IMAGE, NUTANIX_ENDPOINT, NUTANIX_PASSWORD, NUTANIX_PRISM_ELEMENT_CLUSTER_NAME, NUTANIX_REGISTRY_PASSWORD, NUTANIX_REGISTRY_USERNAME, NUTANIX_SUBNET_NAME, NUTANIX_USER, SSH_PUBLIC_KEY_FILE, WORKSPACE_NAMESPACE]
   installer: &nkp
+    release: "2.19"
     namespace: kommander-default-workspace
     labels: {release: kube-prometheus-stack, prometheus.kommander.d2iq.io/select: "true"}
     unread: '\b(?:scheduler|capi_(?:cluster|machine)(?!_cache)[a-z]*)_'
@@ -43,4 +45,5 @@
       management=((sizeFlags))
       # The management cluster's other node pools, one per BOM line
       node_pools=((addedPools))
-- {id: nkp-starter, asks: *nkp-variables, installer: *nkp}
+# Starter has no Prometheus Operator. Source: kommander-applications, the licensing of kube-prometheus-stack.
+- {id: nkp-starter, asks: *nkp-variables, installer: *nkp, lacksPrometheus: true}

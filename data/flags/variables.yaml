@@ -19,6 +19,8 @@
 - {id: MANAGEMENT_ENDPOINT_IP, about: "Unused IP address in the subnet for the management cluster's API server", example: "10.0.0.5"}
 - {id: MANAGEMENT_LOAD_BALANCER_RANGE, about: "Unused IP range in the subnet for the management cluster's load balancers", example: "10.0.0.6-10.0.0.9"}
 - {id: NKP_IMAGE, about: "Prism Central name of the node image for your NKP release", example: nkp-rocky-VERSION.qcow2}
+- {id: NUTANIX_REGISTRY_USERNAME, about: "User name for the NKP images on Docker Hub, from the Nutanix Support Portal. Required unless you use a registry mirror or an air-gapped bundle", optional: true}
+- {id: NUTANIX_REGISTRY_PASSWORD, about: Access token for that user, optional: true, secret: true}
 - {id: SSH_PUBLIC_KEY_FILE, about: Path to the SSH public key for the machines, example: "$HOME/.ssh/id_ed25519.pub"}
 - {id: WORKSPACE_NAMESPACE, about: Namespace of the NKP workspace in which to create clusters, find: nkp get workspaces, value: kommander-default-workspace}
 - {id: CLUSTER_NAME, about: Passed as an argument to cluster.sh, elsewhere: true}

@@ -1,8 +1,10 @@
 #!/usr/bin/env bash
-# Creates the management cluster with the NKP installer, with one node pool per BOM line. Also adds the plan's alerts to
-# NKP's Prometheus. Run the script again to update the alerts and add missing pools; it does not resize existing pools.
+# Creates the management cluster with the NKP installer, with one node pool per BOM line.((if license:  Also adds the plan's alerts to NKP's Prometheus.))
+# It applies no controller flags. Usage: ./up.sh [FLAG...], with any extra flags for `nkp create cluster nutanix`.
+# Run the script again to apply new files and add missing pools; it does not resize existing pools.
 # If the installer fails, follow its instructions to finish the installation, then run this script again.
 #
+set +x # a trace would log the passwords
 set -euo pipefail
 cd "$(dirname "$0")"
 is_lacking=
@@ -20,7 +22,20 @@ lacks() {
 for tool in "$nkp" "$kubectl"((if hasPlatformCharts:  "${HELM:-helm}")); do
   command -v "$tool" >/dev/null || lacks "the $tool command"
 done
+((if podLimit)) if [[ $("$nkp" version 2>/dev/null) =~ nkp:\ v2\.([0-9]+) && ${BASH_REMATCH[1]} -lt 18 ]]; then
+((if podLimit))   lacks "NKP 2.18 or later, which the plan's pod limit requires. Upgrade, or plan with 110 pods per node"
+((if podLimit)) fi
+registry=()
 if [[ ! -s $kubeconfig ]]; then
+  # Earlier releases have no flags for these credentials, and need none.
+  if [[ $("$nkp" create cluster nutanix --help 2>/dev/null) == *--nutanix-registry-password* ]]; then
+    if [[ -n $NUTANIX_REGISTRY_USERNAME && -n $NUTANIX_REGISTRY_PASSWORD ]]; then
+      registry=(--nutanix-registry-username "$NUTANIX_REGISTRY_USERNAME")
+      registry+=(--nutanix-registry-password "$NUTANIX_REGISTRY_PASSWORD")
+    elif [[ ! " $* " =~ \ --(registry-mirror-url|airgapped|bundle)[\ =] ]]; then
+      lacks "NUTANIX_REGISTRY_USERNAME and NUTANIX_REGISTRY_PASSWORD, or the flag --registry-mirror-url or --airgapped"
+    fi
+  fi
   [[ -s $SSH_PUBLIC_KEY_FILE ]] || lacks "the SSH public key file $SSH_PUBLIC_KEY_FILE"
   login=$NUTANIX_USER:$NUTANIX_PASSWORD
   login=${login//\\/\\\\}
@@ -39,7 +54,8 @@ grep -qsxF '*.conf*' .gitignore || printf '\n%s\n' '*.conf*' >>.gitignore
 if [[ ! -s $kubeconfig ]]; then
   "$nkp" create cluster nutanix --cluster-name "$MANAGEMENT_CLUSTER_NAME" "${nutanix[@]}" "${management[@]}" \
     --control-plane-endpoint-ip "$MANAGEMENT_ENDPOINT_IP" \
-    --kubernetes-service-load-balancer-ip-range "$MANAGEMENT_LOAD_BALANCER_RANGE" --self-managed
+    --kubernetes-service-load-balancer-ip-range "$MANAGEMENT_LOAD_BALANCER_RANGE" \
+    ${registry[@]+"${registry[@]}"} "$@" --self-managed
   if [[ ! -s $kubeconfig ]]; then
     "$nkp" get kubeconfig --cluster-name "$MANAGEMENT_CLUSTER_NAME" >"$kubeconfig.partial"
     mv "$kubeconfig.partial" "$kubeconfig"
@@ -75,9 +91,12 @@ for entry in ${node_pools[@]+"${node_pools[@]}"}; do
   add_pool "${arguments[@]}"
 done
 
+((if podLimit)) ((podLimit))
+
+((if license)) ((license))
+
 "${apply[@]}" -f management/objects.yaml # the namespace comes first
 "${apply[@]}" -f management
 ((if hasPlatformCharts)) ./platform.sh
 ((snapshotTarget))
-((if podLimit)) ((podLimit))
 echo "The management cluster is set up. To use it, run: export KUBECONFIG=$kubeconfig. Next: ./cluster.sh NAME"

@@ -97,7 +97,8 @@ function createFleet(name: string, input: ScenarioInput, wanted: string[] = []) 
     ...secrets,
     CLOUD: `${folder}.cloud`,
     EDITOR: `cp ${folder}.filled`,
-    ETCD_SNAPSHOT_TARGET: BUCKET
+    ETCD_SNAPSHOT_TARGET: BUCKET,
+    NUTANIX_REGISTRY_USERNAME: "puller"
   };
 
   async function attempt(commands: string, cluster = management, extraEnv = {}) {

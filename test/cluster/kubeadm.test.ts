@@ -63,6 +63,16 @@ describe("generated kubeadm files", () => {
     }
   });
 
+  test("give the kubelet the plan's pod limit", async () => {
+    const folder = writeKubeadmFiles("dense", {clusters: 300, provider: "aws", overrides: {"rule/node-pods": 250}});
+    const env = {...process.env, KUBEADM_INIT_DRYRUN_DIR: folder};
+    for (const kind of ["stacked", "external"]) {
+      const config = join(folder, `${kind}-etcd.yaml`);
+      await run(kubeadm, ["init", "phase", "kubelet-start", "--config", config, "--dry-run"], {env});
+      expect(parse(readFileSync(join(folder, "config.yaml"), "utf8")).maxPods, kind).toBe(250);
+    }
+  });
+
   test("set the same control plane flags through patches as through ClusterConfiguration", async () => {
     const folder = writeKubeadmFiles("patched", {clusters: 400, machines: 9_000});
     const plain = await getStaticPodCommands(cluster);

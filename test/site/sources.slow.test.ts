@@ -22,7 +22,7 @@ describe("the comparison with the NKP scaling guide", () => {
     expect(await page.locator("dialog.explain h2").textContent()).toBe("Why 240 vCPU?");
     await page.keyboard.press("Escape");
 
-    expect(await page.locator(".caveats").textContent()).toMatch(/^Not directly comparable.*fleet-wide metrics/);
+    expect(await page.locator(".caveats").textContent()).toMatch(/^Not directly comparable.*long-term metrics/);
     await page.getByRole("button", {name: "Switch this plan to the guide's components"}).click();
     await page.getByText("Directly comparable.", {exact: true}).waitFor();
     expect(problems).toEqual([]);

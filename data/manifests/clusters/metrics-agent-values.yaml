@@ -17,6 +17,10 @@ kubeProxy:
   enabled: false
 kubeScheduler:
   enabled: false
+# Without this interval, the chart scrapes the containers every 10 seconds.
+kubelet:
+  serviceMonitor:
+    interval: ((interval))
 prometheus:
   agentMode: true
   prometheusSpec:

@@ -13,7 +13,8 @@ import {
   type ConfigSettingWithRationale,
   createConfigFile,
   createSettingWithoutDefault,
-  formatBashArray
+  formatBashArray,
+  joinYamlFiles
 } from "./config-file.js";
 import {
   type ConfigGenerationInputs,
@@ -27,7 +28,7 @@ import {
 } from "./context.js";
 import {estimateControllerQps} from "./controllers/settings.js";
 import {createFlagSetting, findFlagDefault, formatFlagArgument, omitDefaultSettings} from "./flags.js";
-import {findNodeMask} from "./pod-limit.js";
+import {findMaxPods, findNodeMask} from "./pod-limit.js";
 import {type CapiControllerDeployment, countControllerInstances, listCapiControllerDeployments} from "./providers.js";
 import {renderComponentFlagSettings, renderManifestFile, renderScriptFile, toYaml} from "./template-renderer.js";
 import {ETCD_ENDPOINTS_VARIABLE} from "./user-values/address-names.js";
@@ -148,7 +149,11 @@ export function generateKubeadmConfig(etcd: "stacked" | "external", context: Con
     kubernetes: versions.kubernetes,
     planned: hasStackedEtcd(context) === (etcd === "stacked")
   };
-  return renderManifestFile(`kubeadm/${etcd}-etcd.yaml`, context, {params, values});
+  const cluster = renderManifestFile(`kubeadm/${etcd}-etcd.yaml`, context, {params, values});
+  const maxPods = findMaxPods("platform", context);
+  if (!maxPods) return cluster;
+  const kubelet = renderManifestFile("kubeadm/kubelet.yaml", context, {params: {maxPods}});
+  return joinYamlFiles(cluster.path, cluster.about, [cluster, kubelet]);
 }
 
 /** The `extraArgs` of each control plane component, as a list of name and value pairs or as a map. */

@@ -1,6 +1,7 @@
 // Configures the kubelet and the pod network for the number of pods per node that the plan assumes.
 
-import {sum} from "d3-array";
+import {groups, sum} from "d3-array";
+import {formatList} from "../../lib/common/text/format.js";
 import {getModelParameterRow} from "../../lib/inputs/catalog/lookup.js";
 import type {BomComponentRole} from "../../lib/inputs/tiers/registry.js";
 import {createSizingContext} from "../../lib/model/base/context.js";
@@ -51,6 +52,13 @@ export function buildMaxPodsPatches(
       value: version === "v1beta1" ? String(maxPods) : {name: "max-pods", value: String(maxPods)}
     }))
   }));
+}
+
+/** Lists the pod limits that differ from the default, such as "250 on the platform nodes". It can be "". */
+export function describePodLimits(context: ConfigGenerationInputs): string {
+  const pools = listNodePools(context).filter(({role}) => role !== "etcd" && findMaxPods(role, context));
+  const byLimit = groups(pools, ({role}) => findMaxPods(role, context));
+  return formatList(byLimit.map(([limit, same]) => `${limit} on the ${formatList(same.map(({role}) => role))} nodes`));
 }
 
 /** Returns the parameters of the notices about a pod limit other than the default. */

@@ -37,6 +37,7 @@ import {formatNodePoolTable, hasWorkerNodes, listNodePools, listZoneNumbers, sup
 import {listConfigNotices} from "./notices.js";
 import {OPTIONAL_FILE_GROUPS} from "./optional-files.js";
 import {formatPlatformComponentTable} from "./platform/readme-table.js";
+import {describePodLimits} from "./pod-limit.js";
 import {findHostedControlPlaneProvider} from "./providers.js";
 import {listClusterSizesForCreateScript} from "./setup.js";
 import {
@@ -78,8 +79,9 @@ export function generateConfigReadme(paths: ReadonlySet<string>, context: Config
  */
 function describeVerification(context: ConfigAndAlertGenerationInputs): string {
   const infrastructure = resolveInfrastructureProviderTemplates(context);
-  if (findPlatformInstaller(context))
-    return "Headroom's tests run these steps against a real API server, with a stub for `nkp`.";
+  const installer = findPlatformInstaller(context);
+  if (installer)
+    return `The steps follow NKP ${installer.release}, but were not run against it. Headroom's tests run them against a real API server, with a stub for \`nkp\`.`;
   if (!infrastructure) return "Headroom's tests do not cover your infrastructure provider.";
   return (
     infrastructure.verified ??
@@ -97,6 +99,7 @@ function buildPrerequisiteParams(
   const {plan, catalog, tables} = context;
   const {scenario} = plan;
   const isInstaller = findPlatformInstaller(context) !== undefined;
+  const lacksPrometheus = findPlatformSetupInstructions(context)?.lacksPrometheus;
   const provider = isInstaller ? undefined : resolveInfrastructureProviderTemplates(context);
   const {tools = [], commands = []} = (provider && findProviderCredentialRequirements(context)) ?? {};
   const hostingProvider = scenario.priceBook === "onprem" ? scenario.provider : scenario.priceBook;
@@ -111,11 +114,15 @@ function buildPrerequisiteParams(
 
   return {
     isInstaller,
+    nkpRelease: findPlatformInstaller(context)?.release,
+    hasNkpPrometheus: isInstaller && !lacksPrometheus,
+    lacksPrometheus,
+    podLimits: describePodLimits(context),
     isTuned:
       !isInstaller &&
       (paths.has("controllers/patch-controllers.sh") || plan.management.shards > 1 || provider?.afterInstall),
     hasAwsRoles: paths.has("clusters/aws-iam.sh"),
-    isSmall: isFleetTooSmallToNeedTuning(context),
+    isSmall: isFleetTooSmallToNeedTuning(context) && !lacksPrometheus,
     smallFleet: getDeploymentConfigParameterValue(context, "small-fleet"),
     nodePools: formatNodePoolTable(isInstaller ? listInstallerNodePools(context) : listNodePools(context)),
     zoneCount: listZoneNumbers(context).length,

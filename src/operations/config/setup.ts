@@ -116,6 +116,9 @@ function upScript(context: ConfigAndAlertGenerationInputs): ConfigFile {
     hasMetadataOverride: generateClusterctlMetadataOverride(context).length > 0,
     hasPlatformCharts: charts.length > 0,
     podLimit: formatInstallerPodLimit(context),
+    license:
+      !findPlatformSetupInstructions(context)?.lacksPrometheus &&
+      getBundledScriptOrManifest(tables.scripts, "license-nkp.sh").trimEnd(),
     hasCertManager: charts.some(({id}) => id === "cert-manager"),
     findsImage: listClusterSizesNeedingTemplates(context).length > 0 && findsImage,
     signIn,

@@ -397,8 +397,12 @@ export const platformInstallInstructionsSchema = z.strictObject({
   asks: z.array(textCellSchema).default([]),
   install: textCellSchema.optional(),
   delivery: z.strictObject({file: enumCellSchema(["argo-cd.yaml", "flux.yaml"]), how: textCellSchema}).optional(),
+  /** Whether the installer's edition has no Prometheus, and so no types for monitors and alerts. */
+  lacksPrometheus: z.boolean().optional(),
   installer: z
     .strictObject({
+      /** The release whose documentation the scripts follow. */
+      release: textCellSchema,
       namespace: textCellSchema,
       labels: stringMapSchema,
       unread: textCellSchema,

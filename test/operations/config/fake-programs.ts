@@ -44,6 +44,9 @@ const programs = {
   *"wait service headroom-probe"*) [[ ! -e $state/no-load-balancer ]] ;;
   *"create service loadbalancer"*|*"delete service headroom-probe"*) ;;
   "get customresourcedefinitions"*|*"wait deployment baremetal"*) [[ -e $state/host-operator ]] ;;
+  "get crd/prometheusrules"*) [[ -e $state/starter ]] || printf '%s\\n' "$2" "$3" "$4" ;;
+  "wait crd/"*) ;;
+  "get nkpclusters"*) [[ ! -e $state/no-nkpclusters ]] || refuse "no such type"; show clusters | cut -d ' ' -f 1 ;;
   "get clusters.cluster.x-k8s.io --all-namespaces"*) show clusters | cut -d ' ' -f 1 ;;
   *"get clusters.cluster.x-k8s.io -o name") show clusters | sed -n "s|^$2 |cluster.cluster.x-k8s.io/|p" ;;
   "get --raw /apis/admissionregistration.k8s.io/v1") echo mutatingadmissionpolicies ;;
@@ -53,8 +56,8 @@ const programs = {
   "wait csidriver/"*|"get csidriver/"*) [[ -e $state/driver ]] ;;
   *"--selector metrics=central -o name") show clusters | sed -n "s|^$2 |cluster.cluster.x-k8s.io/|p" ;;
   *"--ignore-not-found -o name"|*"get issuer metrics-writers"|*" label --overwrite "*) ;;
-  *".spec.topology.workers"*) show topology ;;
-  "patch -n "*kubeletConfiguration*) ;;
+  "get -n "*" nkpclusters."*".spec.capiCluster.topology.workers"*) show topology ;;
+  "patch -n "*" nkpclusters."*kubeletConfiguration*) ;;
   *"get cluster.cluster.x-k8s.io/"*) show clusters | grep -qx "$2 \${4#*/}" ;;
   *"get clusterresourceset"*) exit 1 ;;
   *"get machinedeployments.cluster"*) show "pool-\${8##*=}" ;;
@@ -108,6 +111,8 @@ esac`,
 esac`,
   ...Object.fromEntries(["az", "curl"].map((name) => [name, `exec ${resolve("test/cluster/outside", name)} "$@"`])),
   nkp: `case "$*" in
+  version) echo "nkp: v\${NKP_RELEASE:-2.19}.0" ;;
+  "create cluster nutanix --help") [[ \${NKP_RELEASE:-2.19} < 2.19 ]] || echo "--nutanix-registry-password string" ;;
   "create cluster nutanix "*--self-managed) echo "$5" >"$5.conf"; mkdir -p "$STATE/$5"; echo "kommander $5" >"$STATE/$5/clusters" ;;
   "create cluster nutanix "*) ;;
   "create nodepool nutanix "*" --namespace kommander "*) [[ ! -e $state/pool-$4 ]] || refuse "$4 exists"
@@ -207,6 +212,8 @@ export function createFleetFolder(
         STATE: state,
         CLOUD: cloud,
         GCP_SERVICE_ACCOUNT: "capg@example.com",
+        NUTANIX_REGISTRY_USERNAME: "puller",
+        NUTANIX_REGISTRY_PASSWORD: "registry-token",
         ...requiredVariables,
         ...extraEnv
       };

@@ -1,6 +1,6 @@
 // Runs the NKP setup script against a fake nkp, and compares the VMs that it requests with the BOM.
 
-import {readFileSync} from "node:fs";
+import {readdirSync, readFileSync} from "node:fs";
 import {join} from "node:path";
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
@@ -88,6 +88,74 @@ describe("up.sh for NKP", () => {
   });
 });
 
+describe("the NKP image registry", () => {
+  const create = () => createFleetFolder(parent, {clusters: 15}, [], pricedContextFor);
+  const withoutToken = {NUTANIX_REGISTRY_PASSWORD: ""};
+
+  test("gets its token, which no file or trace contains", () => {
+    const fleet = create();
+    const {status, stdout, stderr} = fleet.run("bash -x ./up.sh");
+    expect(status).toBe(0);
+    expect(fleet.calls(/registry-username puller --nutanix-registry-password registry-token /)).toHaveLength(1);
+    expect(stdout + stderr).not.toContain("registry-token");
+    expect(fleet.run("grep -rl registry-token .")).toMatchObject({status: 1, stdout: ""});
+  });
+
+  test("requires a token before anything is created", () => {
+    const fleet = create();
+    expect(fleet.run("./up.sh", withoutToken)).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining("Missing: NUTANIX_REGISTRY_USERNAME and NUTANIX_REGISTRY_PASSWORD")
+    });
+    expect(fleet.calls(/--self-managed/)).toEqual([]);
+  });
+
+  test("needs no token on a release that has no flag for it", () => {
+    const fleet = create();
+    expect(fleet.run("./up.sh", {NKP_RELEASE: "2.17"}).status).toBe(0);
+    expect(fleet.calls(/--nutanix-registry/)).toEqual([]);
+  });
+
+  test("can be a mirror, whose flags both scripts pass on", () => {
+    const fleet = create();
+    const mirror = "--registry-mirror-url=https://mirror.example.com";
+    const addresses = {CONTROL_PLANE_ENDPOINT_HOST: "10.0.0.10", LOAD_BALANCER_RANGE: "10.0.0.20-10.0.0.29"};
+    const commands = `./up.sh ${mirror} && ./cluster.sh a ${mirror} && ./cluster.sh b "" ${mirror} && ./cluster.sh c`;
+    expect(fleet.run(commands, {...withoutToken, ...addresses})).toMatchObject({status: 0, stderr: ""});
+    expect(fleet.calls(new RegExp(mirror))).toHaveLength(3);
+  });
+});
+
+describe("monitors on NKP", () => {
+  function createUnlicensed(platform: "nkp" | "nkp-starter"): FleetFolder {
+    const fleet = createFleetFolder(parent, {clusters: 30, platform}, [], pricedContextFor);
+    fleet.setClusterState("starter", "true", "management_cluster_name");
+    return fleet;
+  }
+
+  test("are omitted on Starter", () => {
+    const fleet = createUnlicensed("nkp-starter");
+    expect(fleet.run("./up.sh")).toMatchObject({status: 0, stderr: ""});
+    expect(readdirSync(join(fleet.folder, "management"))).toEqual(["etcd-snapshot.yaml", "objects.yaml"]);
+  });
+
+  test("are not applied before the license is added", () => {
+    const fleet = createUnlicensed("nkp");
+    expect(fleet.run("./up.sh", {LICENSE_WAIT_MINUTES: "0"})).toMatchObject({
+      status: 1,
+      stdout: expect.stringContaining("Add your Pro or Ultimate license")
+    });
+    expect(fleet.calls(/-f management$/)).toEqual([]);
+  });
+
+  test("are applied if the license is added during the wait", () => {
+    const fleet = createUnlicensed("nkp");
+    const addLicense = 'sleep() { rm "$STATE/management_cluster_name/starter"; }; export -f sleep';
+    expect(fleet.run(`${addLicense}; ./up.sh`)).toMatchObject({status: 0, stderr: ""});
+    expect(fleet.calls(/-f management$/)).toHaveLength(1);
+  });
+});
+
 describe("250 pods per node", () => {
   const create = () => createFleetFolder(parent, {overrides: {"rule/node-pods": 250}}, [], pricedContextFor);
 
@@ -96,10 +164,25 @@ describe("250 pods per node", () => {
     fleet.setClusterState("topology", 'md-0 workerConfig\nmetrics workerConfig {"podPidsLimit":4096}\n', "hub");
     expect(fleet.run("./up.sh", {MANAGEMENT_CLUSTER_NAME: "hub"})).toMatchObject({status: 0, stderr: ""});
 
-    const pools = "/spec/topology/workers/machineDeployments";
+    const pools = "/spec/capiCluster/topology/workers/machineDeployments";
     expect(fleet.calls(/patch .*maxPods/).flatMap((call) => JSON.parse(call.slice(call.indexOf("[{"))))).toEqual([
       {op: "add", path: `${pools}/0/variables/overrides/0/value/kubeletConfiguration`, value: {maxPods: 250}},
       {op: "add", path: `${pools}/1/variables/overrides/0/value/kubeletConfiguration/maxPods`, value: 250}
     ]);
+  });
+
+  test("is refused on NKP 2.17 before anything is created", () => {
+    const fleet = create();
+    expect(fleet.run("./up.sh", {NKP_RELEASE: "2.17"})).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining("Missing: NKP 2.18 or later")
+    });
+    expect(fleet.calls(/--self-managed/)).toEqual([]);
+  });
+
+  test("is refused for a cluster that an earlier release created", () => {
+    const fleet = create();
+    fleet.setClusterState("no-nkpclusters", "true", "management_cluster_name");
+    expect(fleet.run("./up.sh")).toMatchObject({status: 1, stderr: expect.stringContaining("requires NKP 2.18")});
   });
 });

@@ -30,20 +30,20 @@ type Designs = BySizingMethod<SizingMethodPlanAndBom>;
 type PlatformPart = NonNullable<Plan["platform"]>["parts"][number];
 
 /**
- * The feature that each optional BOM tier adds, such as "fleet-wide metrics" for Thanos. Tiers that only move existing
+ * The feature that each optional BOM tier adds, such as "long-term metrics" for Thanos. Tiers that only move existing
  * pods to their own nodes, such as dedicated etcd, have no entry.
  */
 const capabilities: Readonly<Partial<Record<BomTierId, string>>> = {
   "hosted-control-planes": "nodes for hosted control planes",
   fleet: "fleet controller",
-  thanos: "fleet-wide metrics",
+  thanos: "long-term metrics",
   "object-storage": "long-term metrics storage"
 };
 
 /** Returns whether a BOM tier adds a feature. Thanos does, whereas dedicated etcd only moves etcd to its own nodes. */
 export const isOptionalFeatureBomTier = (tier: BomTierId): boolean => tier in capabilities;
 
-/** Names the feature that a BOM tier adds, such as "fleet-wide metrics", for use in a sentence. */
+/** Names the feature that a BOM tier adds, such as "long-term metrics", for use in a sentence. */
 export function nameFeatureAddedByBomTier(tier: BomTierId): string {
   return tier === "fleet" ? "a fleet controller" : (capabilities[tier] ?? tier);
 }

@@ -7,6 +7,7 @@ import {
   type ConfigAndAlertGenerationInputs,
   deploysExternalEtcd,
   findPlatformInstaller,
+  findPlatformSetupInstructions,
   isFleetTooSmallToNeedTuning
 } from "../context.js";
 import {generateApfManifest} from "../control-plane.js";
@@ -68,13 +69,18 @@ export function generateCommonManagementClusterManifests(context: ConfigAndAlert
   const {text: dashboard, values} = generateGrafanaDashboard(context, isServed);
   const params = {...context.versions, isExternal: deploysExternalEtcd(context)};
 
-  const files = [
+  const monitoring = [
     ...forAnyPrometheus(alertContext, isServed),
     ...(installer ? [] : forBundledPrometheus({...context, labels: {[HEADROOM_MANAGED_PROMETHEUS_LABEL]: "true"}})),
     renderManifestFile("monitoring/dashboard-map.yaml", context, {
       params: {dashboard: compactDashboard(dashboard)},
       values
-    }),
+    })
+  ];
+  const files = [
+    ...(findPlatformSetupInstructions(context)?.lacksPrometheus
+      ? [renderManifestFile("monitoring/namespace.yaml", context)]
+      : monitoring),
     ...(context.plan.scenario.managedControlPlane
       ? []
       : [renderManifestFile("backup/etcd-snapshot.yaml", context, {params})]),

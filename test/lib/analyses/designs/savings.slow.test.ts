@@ -107,3 +107,13 @@ describe("a cheaper design that fails in the middle of the forecast", () => {
     expect(summarizeSelectedPlan(options, fleet, aws)).toContain("Option B cannot support the fleet in June 2027.");
   });
 });
+
+test.each([
+  [{edition: "ultimate"}, /^No long-term history, and no metrics from unreachable clusters$/],
+  [{}, /Fleet-wide queries require NKP Ultimate$/],
+  [{edition: "pro"}, /^No fleet-wide queries$/],
+  [{provider: "vsphere"}, /^No fleet-wide queries$/]
+] as const)("dropping centralized metrics with %j names what is lost", (settings, note) => {
+  const fleet = createFleet({clusters: 100, centraliseMetrics: true, ...settings}, onprem, TODAY);
+  expect(runSteps(findWaysToSave(fleet)).savings.find(({id}) => id === "no-metrics")?.note).toMatch(note);
+});

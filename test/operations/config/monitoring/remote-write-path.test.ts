@@ -21,12 +21,19 @@ function generate(input: ScenarioInput = {}, versions: Parameters<typeof fleetCo
     objects.find((object) => object.kind === kind && object.metadata.name === name);
   return {
     objects,
+    files,
     find,
     script: files.find(({path}) => path === "metrics.sh")?.text,
     ingesters: objects.filter(({kind, metadata}) => kind === "StatefulSet" && metadata.name.includes("ingester")),
     hashring: JSON.parse(find("ConfigMap", "thanos-hashring").data["hashrings.json"])[0].endpoints
   };
 }
+
+test("an agent scrapes the containers at the plan's interval, instead of the chart's 10 seconds", () => {
+  const [agent] = readObjects(generate({scrapeSeconds: 60}).files, "metrics-agent.yaml");
+  const {kubelet, prometheus} = parse(agent.spec.valuesTemplate);
+  expect([kubelet.serviceMonitor.interval, prometheus.prometheusSpec.scrapeInterval]).toEqual(["60s", "60s"]);
+});
 
 describe("the hashring", () => {
   test("lists exactly the DNS names that the ingester pods get", () => {

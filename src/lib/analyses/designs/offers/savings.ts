@@ -9,6 +9,7 @@ import {formatMessage, formatVariant, type MessageKey} from "../../../inputs/cat
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {findProviderMetadata} from "../../../inputs/catalog/vocabulary.js";
 import type {FieldKey, ScenarioInput} from "../../../inputs/scenario/fields.js";
+import {resolvePlatformId} from "../../../inputs/scenario/platform.js";
 import {usesNewOnPremServers} from "../../../inputs/scenario/scenario.js";
 import {commitmentTermMonths} from "../../../model/cost/cost.js";
 import {switchToBareMetal} from "../../../model/cost/licenses.js";
@@ -207,6 +208,12 @@ function listMetricsOptions({scenario}: Plan, {prices}: Catalog): SavingOption[]
     objectRetentionDays > RETENTION_DAYS &&
     [rawRetentionDays, scenario.fiveMinuteRetentionDays].every((days) => days === "auto" || days <= RETENTION_DAYS);
   const canScrapeLess = scenario.scrapeSeconds < SCRAPE_SECONDS;
+  // NKP Ultimate queries the Prometheus in each cluster, without a central store.
+  const isNkp = resolvePlatformId(scenario) === "nkp";
+  const nkpEdition = {
+    isUltimate: isNkp && scenario.edition === "ultimate",
+    mayBeUltimate: isNkp && scenario.edition === "none"
+  };
 
   return [
     ...offerIf(scenario.remoteWritePath === "nat", "private-network", {remoteWritePath: "private"}),
@@ -216,7 +223,7 @@ function listMetricsOptions({scenario}: Plan, {prices}: Catalog): SavingOption[]
     ...offerIf(canScrapeLess, "scrape-interval", {scrapeSeconds: SCRAPE_SECONDS}, {seconds: SCRAPE_SECONDS}),
     ...offerIf(hasService && hasThanos, "managed-metrics", {centraliseMetrics: false, managedMetrics: true}),
     ...offerIf(managedMetrics, "own-metrics", {centraliseMetrics: true, managedMetrics: false}),
-    ...offerIf(true, "no-metrics", {centraliseMetrics: false, managedMetrics: false})
+    ...offerIf(true, "no-metrics", {centraliseMetrics: false, managedMetrics: false}, nkpEdition)
   ];
 }
 
