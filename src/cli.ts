@@ -4,6 +4,7 @@ import {join, resolve} from "node:path";
 import {parseArguments} from "./cli/arguments.js";
 import type {CliEnvironment, LineStreamedCommandOutput} from "./cli/environment.js";
 import {getExitCode} from "./cli/exit-codes.js";
+import {printsSingleFile} from "./cli/out-file.js";
 import {runCliCommand} from "./cli/run.js";
 import {
   loadBuiltInConfigTables,
@@ -67,7 +68,9 @@ async function main(args: readonly string[]): Promise<void> {
     stream,
     exitCode: code = getExitCode("failed")
   } = await runCliCommand(command, catalog, files);
-  await writeToStdout([output]);
+  await (command.out && printsSingleFile(command.name)
+    ? writeToFile([output], command.out, command)
+    : writeToStdout([output]));
   if (stream) await writeStream(stream);
 
   if (!failure) return;

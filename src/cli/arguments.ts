@@ -24,6 +24,8 @@ import {
   cliFlagDefinitions,
   getDefaultOutputFormatForTty
 } from "./flags.js";
+import {describeInvalidSetting, findIntendedFlag, suggestFlagForArgument} from "./mistakes.js";
+import {inferFormatFromFileName, printsSingleFile} from "./out-file.js";
 import {applySetFlag} from "./set-flag.js";
 
 type FlagValue<Key extends CliFlagKey> =
@@ -127,11 +129,15 @@ export function parseArguments(
       ...withErrorPrefix(`--${typedName}`, () => readFlag(flag, toLegacyFlagValue(flag, text), command))
     };
   }
+  const formats = cliFlagDefinitions.format.choices?.[name];
+  const outFile = printsSingleFile(name) && command.out;
+  if (outFile && formats && !command.format && !command.print && !impliedFormats(command).length) {
+    const format = inferFormatFromFileName(outFile, formats);
+    if (format) command = {...command, format} as ParsedCommand;
+  }
   reject(findConflict(command));
 
-  const defaultFormat = isTerminal
-    ? getDefaultOutputFormatForTty(name)
-    : cliFlagDefinitions.format.choices?.[name]?.[0];
+  const defaultFormat = isTerminal && !outFile ? getDefaultOutputFormatForTty(name) : formats?.[0];
   const format = impliedFormats(command)[0]?.format ?? defaultFormat;
   return {format, rows: cliFlagDefinitions.rows.choices?.[name]?.[0], ...command} as ParsedCommand;
 }
@@ -246,8 +252,9 @@ function checkPositionalArguments(name: string, positional: readonly string[]): 
   if (name === "compare" && (positional.length < 2 || positional.length > MAX_COMPARED_SCENARIOS))
     return `compare requires 2 to ${MAX_COMPARED_SCENARIOS} scenario files, got ${positional.length}`;
   if (name === "compare" || !positional.length) return undefined;
-  const hint = name === "verify" ? ". Repeat the flag for each file" : "";
-  return `unexpected argument ${JSON.stringify(positional[0])}${hint}`;
+  const [argument = ""] = positional;
+  const hint = {verify: ". Repeat the flag for each file", prices: ""}[name] ?? suggestFlagForArgument(argument);
+  return `unexpected argument ${JSON.stringify(argument)}${hint}`;
 }
 
 /** Returns the commands that accept a flag, or undefined if the flag is unknown. */
@@ -275,15 +282,20 @@ function checkFlag({flag, typedName, text}: GivenFlag, name: string): string | u
 
   if (!name || owners.includes(name) || isIgnored(flag, name)) return undefined;
   const isWidelyUsed = owners.length > cliCommandNames.length / 2;
-  return isWidelyUsed
-    ? `--${typedName} cannot be used with ${name}`
-    : `--${typedName} applies only to ${formatList(owners)}`;
+  const problem = isWidelyUsed ? `cannot be used with ${name}` : `applies only to ${formatList(owners)}`;
+  const intended = findIntendedFlag(typedName, listFlagsOfCommand(name).map(modernizeLegacyFlagName));
+  return `--${typedName} ${problem}${intended ? `. Did you mean --${intended}?` : ""}`;
+}
+
+/** Returns the internal names of a command's flags, or of all flags if `name` is "". */
+function listFlagsOfCommand(name: string): string[] {
+  return [...fieldKeys.map(toFlagName), ...flagsByName.keys()].filter(
+    (flag) => !name || findCommandsForFlag(flag)?.includes(name)
+  );
 }
 
 function describeUnknownFlag(typed: string, name: string): string {
-  const available = [...fieldKeys.map(toFlagName), ...flagsByName.keys()].filter(
-    (flag) => !name || findCommandsForFlag(flag)?.includes(name)
-  );
+  const available = listFlagsOfCommand(name);
   const suggestion = suggestClosestName(typed, [...available.map(modernizeLegacyFlagName), ...available]);
   return `unknown flag --${typed}${suggestion ? `. Did you mean --${modernizeLegacyFlagName(suggestion)}?` : ""}`;
 }
@@ -322,9 +334,10 @@ function readFlag(flag: string, text: string, command: ParsedCommand): Partial<P
   if (service) return {input: {...service.input, ...input}};
 
   const parsed = parseFieldText(scenarioFields[key], text);
-  const warning = "value" in parsed && parsed.warning && `${formatFlagAsTyped(key, command)} ${parsed.warning}.`;
+  if ("problem" in parsed) throw new Error(describeInvalidSetting(key, text, parsed.problem));
+  const warning = parsed.warning && `${formatFlagAsTyped(key, command)} ${parsed.warning}.`;
   return {
-    input: {...input, [key]: unwrapParseResult(parsed)},
+    input: {...input, [key]: parsed.value},
     ...(warning && {warnings: [...(command.warnings ?? []), warning]})
   };
 }

@@ -53,6 +53,10 @@ export function readClusterSnapshotFiles(paths: readonly string[], files: CliEnv
     });
 
     const [first, ...others] = rejected;
+    if (!snapshots.length && !inFolder && /^\d[\d,.]*$/.test(path))
+      throw new Error(
+        `--cluster takes a snapshot file, and ${path} ${first?.problem}. Did you mean --clusters ${path}?`
+      );
     if (!snapshots.length)
       throw new Error(`--cluster ${path}: ${inFolder ? formatMessage(tables, "looks/none", first) : first?.problem}`);
     if (first)

@@ -10,6 +10,7 @@ import {parsePartialDate} from "../lib/common/text/dates.js";
 import {parseLocalizedNumber} from "../lib/common/text/numbers.js";
 import {
   findChoiceByIdOrLabel,
+  quoteForMessage,
   splitCommaSeparatedList,
   throwInvalidValue,
   unwrapParseResult
@@ -18,6 +19,8 @@ import {cloudsWithPublicPriceList} from "../lib/inputs/catalog/price-books.js";
 import {capacityLimitSeverities, type LimitSeverity} from "../lib/inputs/catalog/vocabulary.js";
 import {scenarioFields} from "../lib/inputs/scenario/fields.js";
 import {parseFieldText} from "../lib/inputs/scenario/parse.js";
+import {suggestValue} from "./mistakes.js";
+import {SINGLE_FILE_COMMANDS} from "./out-file.js";
 
 export const cliCommandNames =
   "plan compare designs layouts explain risk grow sweep config verify cluster prices serve".split(" ");
@@ -94,6 +97,7 @@ const readDraws = (given: string) => unwrapParseResult(parseSimulationSetting("d
 const readSeed = (given: string) => unwrapParseResult(parseSimulationSetting("seed", given));
 
 const SINGLE_SCENARIO_COMMANDS = "plan designs layouts explain risk grow sweep config verify cluster serve";
+const OUT_COMMANDS = `${SINGLE_FILE_COMMANDS} config sweep prices`;
 const PRICED_COMMANDS = "plan compare designs layouts explain risk grow sweep";
 
 /**
@@ -146,11 +150,14 @@ export const cliFlagDefinitions = {
   neededBy: defineFlag(readFullDate, "DATE", "plan")`
     Date by which the hardware must be delivered. Implies --format order. Default: the date in the order schedule.`,
   out: {
-    ...textFlag("PATH", "config sweep prices")`Output file. It must not exist unless you add --force.`,
-    helpByCommand: {config: "Output directory. It must be empty unless you add --force."}
+    ...textFlag("PATH", OUT_COMMANDS)`Output file. It must not exist unless you add --force.`,
+    helpByCommand: {
+      plan: "Output file. It must not exist unless you add --force. Without --format, its extension selects the format, and .csv selects bom.",
+      config: "Output directory. It must be empty unless you add --force."
+    }
   },
   force: {
-    ...switchFlag("config sweep prices")`Overwrite the output file.`,
+    ...switchFlag(OUT_COMMANDS)`Overwrite the output file.`,
     helpByCommand: {
       config:
         "Overwrite generated files in the output directory. Your settings in values.sh and any files that you added are kept."
@@ -240,7 +247,9 @@ export type CliFlagKey = keyof typeof cliFlagDefinitions;
 
 /** Returns the option that the user's text names, or throws an Error that lists the valid options. */
 export function parseFlagChoice<Word extends string>(options: readonly Word[], given: string): Word {
-  return findChoiceByIdOrLabel(given, options) ?? throwInvalidValue(`must be one of ${options.join(", ")}`, given);
+  const option = findChoiceByIdOrLabel(given, options);
+  if (option !== undefined) return option;
+  throw new Error(`must be one of ${options.join(", ")}, got ${quoteForMessage(given)}${suggestValue(given, options)}`);
 }
 
 function readNames(given: string): string[] {

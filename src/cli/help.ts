@@ -74,13 +74,14 @@ const shortDescriptions: Readonly<Partial<Record<Key, string>>> = {
   overrides: "Override a limit or parameter, such as limit/prism-vms=25000.",
   format: "Output format.",
   details: "Add the action plan, a cost breakdown, all limits and quotas.",
-  failOn: 'Exit with status 3 on any of these conditions: hard, soft, policy, quota, requirements or "cost>50000".',
+  failOn:
+    'Exit with status 3 on any of these conditions: hard, soft, policy, quota, requirements or "cost>50000". With --approved, hard also fails if the fleet has outgrown the approved hardware.',
   uncertain: "Low, likely and high values, such as input/clusters=250~300~400.",
   with: "Optional files to add, such as bootstrap, external-etcd or all.",
   check: "Validate the component flags in a manifest, values file or script.",
   cluster: "Snapshots of a running management cluster, or their directory.",
   madeBy: "Scenario or plan that the cluster was deployed from.",
-  approved: "Approved plan. Only hardware that it lacks is ordered."
+  approved: "Approved plan. Only hardware that it lacks is ordered. Check it with --fail-on hard."
 };
 
 /** CLI-only sentences that the help appends to the site's description of a setting. */

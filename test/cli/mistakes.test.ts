@@ -1,0 +1,53 @@
+import {readFileSync} from "node:fs";
+import {join} from "node:path";
+import {describe, expect, test} from "vitest";
+import {parseArguments} from "../../src/cli/arguments.js";
+import {commandLine} from "../support/cli-files.js";
+import {headroom} from "../support/headroom.js";
+import {tempDirForTest} from "../support/temporary.js";
+
+describe("a natural mistake", () => {
+  test.each([
+    ["plan --cluster 250", "Did you mean --clusters 250?"],
+    ["plan --region a,b", "Did you mean --regions?"],
+    ["plan --host new", "Did you mean --hosts?"],
+    ["plan --cloud aws", "Did you mean --provider?"],
+    ["prices --regions westeurope", "Did you mean --region?"],
+    ["plan --provider azur", /aws, eks, .*got "azur". Did you mean azure\?$/],
+    ["plan --layout regonal", "Did you mean regional?"],
+    ["plan --format tabel", "Did you mean table?"],
+    ["plan --currency EUR", "such as EUR:0.92"],
+    ["plan a.json", "use --scenario a.json"],
+    ["grow 250", "use --clusters 250"],
+    ["plan hosts.xlsx", "--existing-hosts"],
+    ["plan --out bom.xlsx", "must end in .json, .csv or .txt"]
+  ])("%s names the right flag or value", async (line, advice) => {
+    await expect(commandLine(line)).rejects.toThrow(advice);
+  });
+});
+
+describe("--out", () => {
+  test.each([
+    ["plan --out bom.csv", "bom"],
+    ["plan --out plan.json", "json"],
+    ["plan --out plan", "json"],
+    ["plan --out order.csv --format order", "order"],
+    ["plan --out order.csv --needed-by 2027-06-01", "order"],
+    ["grow --out months.csv", "csv"],
+    ["compare a.json b.json --out review.md", "markdown"],
+    ["explain totals.nodes.plan --out why.txt", "text"]
+  ])("%s has the format %s, also in a terminal", (line, format) => {
+    expect(parseArguments(line.split(" "), {isTerminal: true}).format).toBe(format);
+  });
+
+  test("writes what would be printed, and overwrites it only with --force", () => {
+    const file = join(tempDirForTest(), "bom.csv");
+    const {stdout: printed} = headroom("plan", "--format", "bom");
+    expect(headroom("plan", "--out", file)).toMatchObject({status: 0, stdout: ""});
+    expect(headroom("plan", "--clusters", "900", "--out", file).status).toBe(2);
+    expect(readFileSync(file, "utf8")).toBe(printed);
+
+    expect(headroom("plan", "--clusters", "900", "--out", file, "--force", "--fail-on", "cost>1").status).toBe(3);
+    expect(readFileSync(file, "utf8")).not.toBe(printed);
+  });
+});

@@ -1,0 +1,90 @@
+/** Imports lists and quotes in the layouts that people use. */
+
+import type {Page} from "playwright-core";
+import {describe, expect, test} from "vitest";
+import {openDrawer, settingsInAddress, visit} from "./browser.js";
+
+const inAddress = (page: Page) => expect.poll(() => settingsInAddress(page));
+const preview = (page: Page) => page.getByRole("dialog", {name: "Import preview"});
+const confirm = (page: Page, name = "Import") => preview(page).getByRole("button", {name, exact: true}).click();
+const choose = (page: Page, label: string, file: string) =>
+  page.getByLabel(`${label} file`).first().setInputFiles(`test/fixtures/lists/${file}`);
+
+test("a quote gives its server's price and size", async () => {
+  const {page, problems} = await visit("pages/cost?clusters=140&hosts=new");
+  for (const [file, usd, cores, memoryGiB, diskTB] of [
+    ["quote-whole-dollars.csv", 9_920, 32, 512, 15.36],
+    ["quote-options.csv", 17_150, 32, 384, 7.68],
+    ["quote-street-price.csv", 12_400, 32, 256, 7.68],
+    ["quote-m2-boot.xlsx", 15_800, 48, 512, 15.2]
+  ] as const) {
+    await choose(page, "Price book", file);
+    await confirm(page, "Use this server");
+    await expect
+      .poll(() => settingsInAddress(page).prices?.replaceAll("onprem/", "").split(",").sort())
+      .toEqual([`cores:${cores}`, `disk-tb:${diskTB}`, `memory-gib:${memoryGiB}`, `server-usd:${usd}`]);
+  }
+  expect(problems).toEqual([]);
+});
+
+test("a host list gives its memory usage, and reports an ignored disk column", async () => {
+  const {page, problems} = await visit("pages/orders?clusters=60");
+  await choose(page, "Existing hosts", "hosts-free-ram.md");
+  const note = await preview(page).getByText('Ignored the column "Storage"').textContent();
+  expect(note).not.toContain("--columns");
+  await confirm(page);
+  await inAddress(page).toHaveProperty("ownHosts", "hosts:3,cores:32,memoryGiB:512,usedPercent:94.9");
+
+  await choose(page, "Existing hosts", "hosts-live-optics.xlsx");
+  await confirm(page);
+  await inAddress(page).toHaveProperty("ownHosts", "hosts:3,cores:32,memoryGiB:512,usedPercent:95,cpuPercent:55");
+  expect(problems).toEqual([]);
+});
+
+test("VM sizes keep their prices, and every name in a cell is a cluster", async () => {
+  const {page, problems} = await visit("?clusters=60&provider=openstack");
+  await openDrawer(page, "Fleet", "Management nodes");
+  await choose(page, "VM sizes", "sizes-with-prices.csv");
+  await confirm(page);
+  await inAddress(page).toHaveProperty("vmSizes", "std-4=4x16@110,std-8=8x32@219,std-16=16x64@438");
+
+  await choose(page, "Cluster profiles", "clusters-two-per-row.csv");
+  await preview(page).getByText("5 clusters and 45 machines").waitFor();
+  expect(problems).toEqual([]);
+});
+
+describe("milestones", () => {
+  const visitOrders = () => visit("pages/orders?clusters=60&mode=milestones&milestones=2029-01:99:999");
+
+  test("are read by quarter and across the page", async () => {
+    const {page, problems} = await visitOrders();
+    await choose(page, "Milestones", "milestones-quarter.csv");
+    await confirm(page);
+    await inAddress(page).toHaveProperty("milestones", "2027-01:80:,2027-07:140:,2028-01:260:,2028-07:400:");
+
+    await choose(page, "Milestones", "milestones-across.csv");
+    await confirm(page);
+    await inAddress(page).toHaveProperty("milestones", "2027-01:80:1200,2028-01:200:3200,2029-01:450:7000");
+    expect(problems).toEqual([]);
+  });
+
+  test("can be pasted, and mapped if a heading is unknown", async () => {
+    const {page, problems} = await visitOrders();
+    const paste = (text: string) =>
+      page.getByRole("textbox", {name: "Milestone 1: Date"}).evaluate((input, pasted) => {
+        const clipboardData = new DataTransfer();
+        clipboardData.setData("text/plain", pasted);
+        input.dispatchEvent(new ClipboardEvent("paste", {clipboardData, bubbles: true, cancelable: true}));
+      }, text);
+
+    await paste("2027-06\t80\t900");
+    await inAddress(page).toHaveProperty("milestones", "2027-06:80:900");
+
+    await paste("Month\tSites\n2027-09\t120");
+    await preview(page).getByText('Try importing "Sites" as Total clusters').waitFor();
+    await page.getByRole("combobox", {name: "Import Sites as"}).selectOption("Total clusters");
+    await confirm(page);
+    await inAddress(page).toHaveProperty("milestones", "2027-09:120:");
+    expect(problems).toEqual([]);
+  });
+});
