@@ -50,6 +50,7 @@ export function createCellParser(
   // Of the ignored columns, only prices show the number format. Line numbers and versions have periods in any locale.
   const numbers = columns.flatMap(({field, index, supersededBy}) => {
     if (field !== IGNORE_COLUMN) return fields[field]?.type ? [] : readColumn(index);
+    if (list !== "quote" && list !== "vmSizes") return [];
     return readColumn(index).filter(
       (cell) => isNumericCell(cell) && (supersededBy || findCurrencyMentions(cell).length)
     );
@@ -98,7 +99,7 @@ export function createCellParser(
       });
     const first = parse(decimal);
     // Memory comes in multiples of 64 GiB, so 1,024 is not a fraction.
-    const isWholeMemory = unitGiB && scale === 1 && Number(text.replace(/\D/g, "")) % 64 === 0;
+    const isWholeMemory = unitGiB && scale === 1 && /^\d[.,]/.test(text) && Number(text.replace(/\D/g, "")) % 64 === 0;
     const guessMark = () => inferMarkBySize(index) ?? (isWholeMemory ? findOtherMark(text) : undefined);
     const parsed = "problem" in first && !decimal ? parse(guessMark()) : first;
     if ("problem" in parsed) throw createError(parsed.problem);

@@ -191,7 +191,7 @@ export function readInventoryRows(
   const mapped = inventory.columns.filter(({field}) => field !== IGNORE_COLUMN);
   const columns = new Map(mapped.map((column) => [toStandardUnitFieldId(list, column.field), column]));
   const numberIndexes = mapped.flatMap(({field, index}) => (inventoryFieldsByFileKind[list][field]?.type ? [] : index));
-  const nameColumn = columns.get("name") ?? columns.get("nodePool") ?? columns.get("year") ?? columns.get("date");
+  const nameColumn = columns.get("name") ?? columns.get("nodePool") ?? columns.get("date") ?? columns.get("year");
   const {dataRows, notes: totalNotes} = removeTotalRows(source.rows, nameColumn?.index ?? 0, numberIndexes);
   const getHeading = (field: string) => columns.get(field)?.heading ?? "";
   const parseCell = createCellParser(source, inventory, list);

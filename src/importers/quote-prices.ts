@@ -146,7 +146,9 @@ function repeatsPrice(
 function exceedsUnitPrice({rows, layout, getHeading}: ParsedInventoryTable): boolean {
   const others = layout.columns.filter(
     ({heading, supersededBy}) =>
-      supersededBy?.heading === getHeading("price") && /unit|each|list|msrp|^price/i.test(heading)
+      supersededBy?.heading === getHeading("price") &&
+      /unit|each|list|msrp|^price/i.test(heading) &&
+      !LINE_TOTAL_HEADING.test(heading)
   );
   return rows.some((row) => {
     if (!row.cell("name") || !hasPrice(row) || getQuotedQuantity(row) <= 1) return false;

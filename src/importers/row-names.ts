@@ -24,7 +24,7 @@ function listsIdentifiers(cell: string): boolean {
 
 /** Returns whether a cell could be read as several names. */
 const mayListSeveralNames = (cell: string): boolean =>
-  NAME_SEPARATOR.test(cell) || NAME_RANGE.test(cell) || listsIdentifiers(cell);
+  NAME_SEPARATOR.test(cell) || NAME_RANGE.test(cell.slice(0, 200)) || listsIdentifiers(cell);
 
 /** Gives each cluster or host that a name cell lists its own row, and reports the cells that may list several. */
 export function splitRowsByName(
@@ -33,7 +33,10 @@ export function splitRowsByName(
   countField: string,
   tables: InventoryImportLookupTables
 ): {rows: RawImportedTableRow[]; notes: string[]} {
-  const named = rows.map((row) => ({row, name: row.cells[index] ?? "", names: splitNames(row.cells[index] ?? "")}));
+  const named = rows.map((row) => {
+    const name = (row.cells[index] ?? "").replace(/\s+/g, " ");
+    return {row, name, names: splitNames(name)};
+  });
   const describe = (id: MessageId, matching: typeof named) =>
     matching.length
       ? [formatInventoryImportMessage(tables, id, {names: listQuotedRowNames(matching), countField})]

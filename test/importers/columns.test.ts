@@ -205,6 +205,11 @@ test("a host's disk in TiB is converted to TB", async () => {
   expect(scenario?.ownHosts).toMatchObject({diskTB: 10.9951, diskPercent: 90});
 });
 
+test("hosts that share a model and a hypervisor are not duplicates", async () => {
+  const {scenario} = await run("existing-hosts", "Hypervisor,Model,Cores,RAM\nESXi,R660,32,512\nESXi,R660,32,512");
+  expect(scenario?.ownHosts.hosts).toBe(2);
+});
+
 test("VM sizes with a GPU are skipped", async () => {
   expect((await run("vm-sizes", "Name,vCPU,RAM,GPUs\na,4,16,0\ng,8,32,1")).scenario?.vmSizes).toEqual(["a=4x16"]);
 });
@@ -294,6 +299,11 @@ describe("milestones", () => {
     ["Metric,FY2027,FY2028\nClusters,80,200", 'such as 2027-01 or 2027-01-31, got "FY2027"']
   ])("are not guessed from %j", async (text, cause) => {
     expect((await run("milestones", text)).said).toContain(cause);
+  });
+
+  test("keep a last quarter that equals the sum of the others", async () => {
+    const {scenario} = await run("milestones", "Year,Quarter,Clusters\n2027,Q1,10\n,Q2,20\n,Q3,30");
+    expect(scenario?.milestones).toHaveLength(3);
   });
 
   test("are not guessed from two rows of clusters", async () => {

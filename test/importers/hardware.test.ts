@@ -34,6 +34,7 @@ describe("quote prices", () => {
     ["List Price,Discount %", "10000,40%"],
     ["Unit Price,Discount %", "6000,40"],
     ["Unit List Price,Extended Net Price", "10000,24000"],
+    ["List Price,Extended List Price,Net Price", "10000,40000,24000"],
     ["List Price", "6000"]
   ])("are net and per unit with %s as %s", (headings, cells) => {
     expect(readPrice(headings, cells)).toBe(6_000);
