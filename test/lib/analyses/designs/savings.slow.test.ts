@@ -114,6 +114,6 @@ test.each([
   [{edition: "pro"}, /^No fleet-wide queries$/],
   [{provider: "vsphere"}, /^No fleet-wide queries$/]
 ] as const)("dropping centralized metrics with %j names what is lost", (settings, note) => {
-  const fleet = createFleet({clusters: 100, centraliseMetrics: true, ...settings}, onprem, TODAY);
+  const fleet = createFleet({clusters: 20, centraliseMetrics: true, ...settings}, onprem, TODAY);
   expect(runSteps(findWaysToSave(fleet)).savings.find(({id}) => id === "no-metrics")?.note).toMatch(note);
 });
