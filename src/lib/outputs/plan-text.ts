@@ -15,11 +15,11 @@ import {describeTiersOmittedByInstaller} from "../analyses/bom/installer-support
 import {describeEtcdDiskTargets, describePrerequisites} from "../analyses/bom/prerequisites.js";
 import {isHardwarePurchase, listPurchases} from "../analyses/bom/purchases.js";
 import {findForecastMisses, findRequirementMisses} from "../analyses/designs/assessment/requirements.js";
-import {describeTierPrice, offerCanary, offerOtherMetricsStore} from "../analyses/designs/offers/components.js";
+import {offerCanary, offerOtherMetricsStore, priceTier} from "../analyses/designs/offers/components.js";
 import {describeNkpClusterGuidance} from "../analyses/designs/offers/nkp-guidance.js";
 import {forecastRemainingCapacity} from "../analyses/growth/capacity-table.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
-import {describeCapacity, formatForecastSummaryParagraph} from "../analyses/growth/headline.js";
+import {describeCapacity, describeSupportedFleet, formatForecastSummaryParagraph} from "../analyses/growth/headline.js";
 import {findExtraHostPurchase} from "../analyses/growth/money.js";
 import {describeNextOrder, describeOrders} from "../analyses/growth/next-order.js";
 import {getFirstOrder} from "../analyses/growth/orders/pending.js";
@@ -172,20 +172,18 @@ function formatHeadline(plan: Plan, catalog: Catalog, forecast: GrowthForecast |
     .join(" ");
 }
 
+/** The capacity is the BOM's. What the user has, or the first order of a BOM for today's fleet, can have another. */
 function nextOrderSection(forecast: GrowthForecast): string {
+  const runway = getBomRunway(forecast);
+  const differs = runway.initial.within().clusters !== getRunway(forecast).initial.within().clusters;
+  const capacity = [describeCapacity(forecast, runway), differs && describeSupportedFleet(forecast)];
   return formatTitledSection(
     "Next order",
     wrapText(`${describeNextOrder(forecast)}.`),
-    wrapText(convertDollarAmountsInText(describeCapacity(forecast), getDisplayCurrency(forecast.current.scenario))),
-    describeCapacityAfterOrder(forecast)
+    wrapText(
+      convertDollarAmountsInText(capacity.filter(Boolean).join(" "), getDisplayCurrency(forecast.current.scenario))
+    )
   );
-}
-
-/** States the capacity of a first order that adds to what the user has. Returns "" for any other BOM. */
-function describeCapacityAfterOrder(forecast: GrowthForecast): string {
-  if (forecast.plan.scenario.sizedFor === "today" || getBomRunway(forecast) === getRunway(forecast)) return "";
-  const {enough} = forecastRemainingCapacity(forecast, getBomRunway(forecast));
-  return formatMessage(forecast.catalog, "answer/after-order", {clusters: enough});
 }
 
 function formatDetailsHint(noteCount: number): string {
@@ -348,17 +346,18 @@ function optionalTiersSection(
   forecast?: GrowthForecast
 ): string {
   const tiers = listDisabledOptionalBomTiers(plan, catalog);
-  const rows = tiers.map((tier) => [
+  const prices = forecast?.money ? tiers.map((tier) => priceTier(tier, forecast)) : [];
+  const rows = tiers.map((tier, index) => [
     tier.name,
     describeHardwareChange(tier.added, catalog),
-    forecast?.money ? convertDollarAmountsInText(describeTierPrice(tier, forecast), currency) : "",
+    convertDollarAmountsInText(prices[index]?.price ?? "", currency),
     formatFlagsForText(tier.input, given)
   ]);
   return formatTitledSection(
     "Optional tiers (not included)",
     formatTerminalTable(["TIER", "ADDS IN TOTAL", "PRICE", "FLAG"], rows),
     formatBulletList(tiers.map(({name, why}) => `${name}: ${why}`)),
-    tiers.filter(({added}) => added.month === 0).length > 1 &&
+    prices.filter(({amortizedChange}, index) => !amortizedChange && tiers[index]?.id !== "object-storage").length > 1 &&
       "Each tier is priced separately. Adding several can require more hardware."
   );
 }

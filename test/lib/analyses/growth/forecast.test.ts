@@ -40,15 +40,24 @@ describe("growth forecast", () => {
     ]
   ];
 
-  test("gives each month at least the nodes that a new plan for its fleet would have", () => {
-    const input = {clusters: 100, growthPercent: 60, horizon: 24};
-    for (const {
-      fleet: {clusters, machines},
-      period
-    } of forecastGrowth(input, onprem, TODAY).months)
-      expect(period.plan.totals.memoryGiB.plan).toBeGreaterThanOrEqual(
-        plan({clusters, machines}, onprem).totals.memoryGiB.plan
-      );
+  test.each(cases)("sizes each period of %j for its largest fleet, and no larger", (scenario, growth) => {
+    const input = {...scenario, ...growth};
+    const {months, periods} = forecastGrowth(input, onprem, TODAY);
+    expect(months).toHaveLength((growth.horizon ?? 0) + 1);
+
+    for (const {start, end, plan: held} of periods) {
+      const {clusters, machines} = months[end]?.fleet ?? {};
+      expect(held.scenario).toMatchObject({clusters, machines});
+
+      // A new plan on the same management clusters is the least that carries this fleet.
+      const fresh = plan(held.scenario, onprem, {placement: held.design.subfleets});
+      for (const resource of ["vcpu", "memoryGiB"] as const) {
+        const ratio = (held.provisioned?.totals[resource].plan ?? 0) / (fresh.provisioned?.totals[resource].plan ?? 0);
+        // Running pools keep their node size, which costs at most a quarter more than replacing them.
+        expect(ratio, `${resource} from month ${start}`).toBeLessThanOrEqual(1.25);
+      }
+      expect(held.evaluation.violations.pools).toEqual([]);
+    }
   });
 
   /** A limit is tight from this utilization, given the default headroom of 20%. */
@@ -140,9 +149,13 @@ describe("growth forecast", () => {
       catalog,
       TODAY
     );
-    // Two are full at 1,200 clusters (month 2), a third is needed at 1,300 (month 3), and three are full at 1,800
-    // (month 8). The period that starts in month 2 includes month 3.
-    expect(scaleOuts).toMatchObject([{month: 2, date: "2027-02-01", region: "a", from: 1, to: 2, clusters: 3}]);
+    // Two are full at 1,200 clusters (month 2). That period reaches 1,400 clusters, which is 700 in each region, so
+    // both need a second one. Four are enough for the 1,800 clusters of month 8.
+    const added = {month: 2, date: "2027-02-01", from: 1, to: 2, clusters: 4};
+    expect(scaleOuts).toMatchObject([
+      {...added, region: "a"},
+      {...added, region: "b"}
+    ]);
   });
 
   test("accumulates spending to the cent for the low, planned and high estimates", () => {
