@@ -9,12 +9,12 @@ import {
   formatScenarioQuery,
   parseScenarioQuery
 } from "../../src/lib/inputs/scenario/link.js";
-import {parseMilestonesTable} from "../../src/lib/inputs/scenario/milestones-table.js";
 import {parseFieldText} from "../../src/lib/inputs/scenario/parse.js";
 import {findConflictBetweenScenarioFields} from "../../src/lib/inputs/scenario/scenario.js";
 import {plan} from "../../src/lib/model/plan/plan.js";
 import {parseClusterSnapshot} from "../../src/operations/health-check/snapshot.js";
 import {catalog, operations, priceBook, pricedCatalog} from "../support/library.js";
+import {parseMilestonesTable} from "../support/milestones.js";
 
 const book = await priceBook("onprem");
 const onprem = await pricedCatalog("onprem");
@@ -34,6 +34,7 @@ describe("quote prices", () => {
     ["List Price,Discount %", "10000,40%"],
     ["Unit Price,Discount %", "6000,40"],
     ["Unit List Price,Extended Net Price", "10000,24000"],
+    ["List Price,Extended List Price,Net Price", "10000,40000,24000"],
     ["List Price", "6000"]
   ])("are net and per unit with %s as %s", (headings, cells) => {
     expect(readPrice(headings, cells)).toBe(6_000);
@@ -158,8 +159,10 @@ describe("milestones by year", () => {
     });
   });
 
-  test("are refused if another column has the month", () => {
-    expect(parseMilestonesTable("Year,Month,Clusters\n2027,6,40")).toHaveProperty("problem");
+  test("take the month from another column", () => {
+    expect(parseMilestonesTable("Year,Month,Clusters\n2027,6,40")).toEqual({
+      milestones: [{date: "2027-06-01", clusters: 40}]
+    });
   });
 });
 
