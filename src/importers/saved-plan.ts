@@ -7,11 +7,7 @@ import {recordItem} from "../lib/analyses/growth/approve.js";
 import {mergeHoldings, subtractHoldings} from "../lib/analyses/growth/orders/item.js";
 import {describeNode} from "../lib/analyses/growth/orders/nodes.js";
 import {ONE_TIME_FAMILY} from "../lib/analyses/growth/owned-lots.js";
-import {
-  getHardwareKind,
-  listServersAndCloudCommitments,
-  type ServerOrCloudCommitment
-} from "../lib/analyses/growth/prepayments.js";
+import {listServersAndCloudCommitments, type ServerOrCloudCommitment} from "../lib/analyses/growth/prepayments.js";
 import {roundToCents} from "../lib/common/engine/formula-compiler.js";
 import {formatNumber} from "../lib/common/text/format.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
@@ -34,6 +30,7 @@ import {nameExpense} from "../lib/model/cost/bom-costs.js";
 import {type CostLineItem, getPrepaidTermMonths, type PlanCostBreakdown} from "../lib/model/cost/cost.js";
 import {roundUpQuantity, roundUpToOrderableDiskGiB} from "../lib/model/cost/disk-size.js";
 import {hasExistingHostInventory} from "../lib/model/cost/existing-hosts.js";
+import {getHardwareKind} from "../lib/model/cost/paid-prices.js";
 import {appendCluster} from "../lib/model/fleet/recorded-design.js";
 import {keepsExistingNodes} from "../lib/model/fleet/resolve-design.js";
 

@@ -33,6 +33,7 @@ import {
   managementLicenseUnits,
   workloadLicenseUnits
 } from "../../model/cost/licenses.js";
+import {getCurrentPrice} from "../../model/cost/paid-prices.js";
 import {computeHostUtilization, type HostUtilization, measureHosts} from "../../model/evaluation/host-usage.js";
 import {scaleScenarioToClusterCount} from "../../model/placement/placement.js";
 import {listOwnedHosts, planInstalledNodes} from "../../model/plan/existing-design.js";
@@ -152,11 +153,11 @@ function listHardware(
     const owned = held?.kind === "servers" ? held[kind === "server" ? "count" : "withDrives"] : 0;
     const missing = Math.max(0, required - owned);
     const quantity = Math.max(missing, ordered?.quantity ?? 0);
-    const unitPrice = required
-      ? (line?.upfront?.plan ?? 0) / required
-      : ordered
-        ? ordered.upfront / ordered.quantity
-        : 0;
+    // The cost line has the price that was paid for owned hardware, but an order costs today's price.
+    const unitPrice =
+      required && !quantity
+        ? (line?.upfront?.plan ?? 0) / required
+        : getCurrentPrice(kind, region, servers.server, plan.scenario, catalog);
     const amounts = {
       owned,
       approved: sum(firstOrder?.approved.filter(isSame) ?? [], (item) => item.quantity),

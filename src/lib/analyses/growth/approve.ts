@@ -4,6 +4,7 @@ import {groups, sum} from "d3-array";
 import {
   type Approval,
   type ApprovedItem,
+  type EarlierApproval,
   getOwnedHardware,
   listRunningPools,
   type OwnedHosts,
@@ -63,10 +64,16 @@ export function approvePlan(forecast: GrowthForecast): ScenarioInput {
       ...(findServerModel(design.hosts) !== undefined && {hostList: getHostListKey(growth.scenario.ownHosts)}),
       prepaid: recordPrepayments(forecast)
     },
-    ...(ownedBefore && {ownedBefore})
+    ...(ownedBefore && {ownedBefore}),
+    ...(growth.scenario.approved && {earlier: listApprovals(growth.scenario.approved).slice(-MAX_EARLIER_APPROVALS)})
   };
   return {approved, owned: null};
 }
+
+/** Each one lengthens the plan's link. The hardware and undelivered orders of older approvals stay in the record. */
+const MAX_EARLIER_APPROVALS = 3;
+
+const listApprovals = ({earlier = [], ...latest}: Approval): EarlierApproval[] => [...earlier, latest];
 
 function recordHosts(hosts: RegionHosts, forecast: GrowthForecast): OwnedHosts {
   const {kind, region, objectTB} = hosts;

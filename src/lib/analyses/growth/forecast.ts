@@ -49,7 +49,9 @@ import {
   type Lot,
   listExtraHostsToBuy,
   listServersAndCloudCommitments,
-  sumOwedAfterHorizon
+  type ServerOrCloudCommitment,
+  sumOwedAfterHorizon,
+  withCurrentPrice
 } from "./prepayments.js";
 
 /**
@@ -149,12 +151,13 @@ export function buildForecast(growth: GrowthForecastInputs, tables: Catalog): Gr
     held: countHeldHardware(design.hosts)
   }));
   const needs = timeline.map(({period}) => listNeeds(period));
+  const quote = (asset: ServerOrCloudCommitment) => withCurrentPrice(asset, scenario, catalog);
   const ownedLots = listOwnedLots(
     countHeldHardware(stock.hosts),
-    needs.flatMap(({assets}) => assets),
+    [...new Set(needs)].flatMap(({assets}) => assets.map(quote)),
     growth
   );
-  const prepayments = computeServerAndCommitmentCosts(needs, ownedLots);
+  const prepayments = computeServerAndCommitmentCosts(needs, ownedLots, quote);
   const {installed, orders} = buildLedger({growth, current, stock, periods}, prepayments, ownedLots, catalog);
   const lifetime = catalog.prices ? getPrepaidTermMonths(growth.scenario, catalog.prices) : 1;
   const ownedUsd = valueOwnedLots(ownedLots, lifetime, growth);

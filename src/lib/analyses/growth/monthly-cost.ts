@@ -46,10 +46,10 @@ export function priceMonths(
       roundToNearestCent(sum(lines, (line) => getShare(line) * line.month[bound]))
     );
 
-    const {idle, rounding, share} = prepayments[index] as MonthlyServerAndCommitmentCost;
+    const {idle, beyondPlan, rounding, share} = prepayments[index] as MonthlyServerAndCommitmentCost;
     const cost = buildLowPlanHigh((bound) =>
       roundToNearestCent(
-        planned.month[bound] - sum(lines, ({month}) => month[bound]) + metered[bound] + idle + rounding
+        planned.month[bound] - sum(lines, ({month}) => month[bound]) + metered[bound] + beyondPlan + rounding
       )
     );
     const spent = buildLowPlanHigh((bound) => cents[bound] / 100);

@@ -4,8 +4,9 @@ import {sum} from "d3-array";
 import {getOwnedHardware, type Prepayment} from "../../inputs/scenario/approval.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {countMonthsUntil} from "../../model/base/forecast-dates.js";
+import {getHardwareKind} from "../../model/cost/paid-prices.js";
 import type {GrowthForecastInputs} from "../../model/fleet/projection.js";
-import {getHardwareKind, isHardwareAsset, type Lot, type ServerOrCloudCommitment} from "./prepayments.js";
+import {isHardwareAsset, type Lot, type ServerOrCloudCommitment} from "./prepayments.js";
 
 export const ONE_TIME_FAMILY = "one-time";
 

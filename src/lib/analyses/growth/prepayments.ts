@@ -6,6 +6,7 @@ import {roundToCents} from "../../common/engine/formula-compiler.js";
 import {memoize} from "../../common/engine/memoize.js";
 import type {PriceBook} from "../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
+import {getOwnedHardware} from "../../inputs/scenario/approval.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {findPriceRegionMapping, getCloudRegionToDeployIn} from "../../model/base/price-regions.js";
 import {
@@ -15,6 +16,7 @@ import {
   type PlanCostBreakdown
 } from "../../model/cost/cost.js";
 import {findServersOfLine} from "../../model/cost/hosts.js";
+import {getCurrentPrice, getHardwareKind, getModelOfKind} from "../../model/cost/paid-prices.js";
 import {getRegionCatalog} from "../../model/cost/pricing.js";
 import type {RegionHosts} from "../../model/design/hosts.js";
 import type {Plan} from "../../model/plan/plan.js";
@@ -38,6 +40,8 @@ export interface Lot extends ServerOrCloudCommitment {
 export interface MonthlyServerAndCommitmentCost {
   /** The monthly cost of unused servers and commitments: the cost of all that are owned, minus those required. */
   readonly idle: number;
+  /** The monthly cost of the owned servers and commitments at the prices paid, minus what the plan counts for them. */
+  readonly beyondPlan: number;
   /** This month's amortized portion of all prepayments for servers and commitments, in USD. */
   readonly share: number;
   /**
@@ -55,10 +59,13 @@ export interface MonthlyServerAndCommitmentCost {
 /**
  * Computes the cost of servers and cloud commitments (assets) for each month. Missing assets are bought when a period
  * starts or existing assets expire. Assets are never returned or exchanged early.
+ *
+ * @param quote Returns an asset at the price of a new purchase.
  */
 export function computeServerAndCommitmentCosts(
   months: readonly MonthlyServerAndCommitmentNeeds[],
-  owned: readonly Lot[] = []
+  owned: readonly Lot[] = [],
+  quote = (asset: ServerOrCloudCommitment) => asset
 ): MonthlyServerAndCommitmentCost[] {
   let lots = owned;
 
@@ -72,7 +79,7 @@ export function computeServerAndCommitmentCosts(
     const hardware = [...new Set(months.slice(month))]
       .flatMap(({assets}) => assets.filter(isHardwareAsset))
       .map((asset) => ({...asset, units: Math.min(asset.units, current.held.get(asset.kind) ?? 0)}));
-    const purchases = findMissingAssets([...hardware, ...commitments], lots);
+    const purchases = findMissingAssets([...hardware, ...commitments], lots).map(quote);
     lots = [...lots, ...purchases.map((asset) => ({...asset, starts: month, ends: month + asset.termMonths}))];
 
     const newAssets = findMissingAssets(purchases, ended);
@@ -80,6 +87,7 @@ export function computeServerAndCommitmentCosts(
     const rounding = computeRoundingCorrection(prepaid.filter(({ends}) => ends === month + 1));
     return {
       idle: computeIdleCost(lots, current.assets),
+      beyondPlan: roundToNearestCent(sumUsd(lots, "monthlyPerUnit") - sumUsd(current.assets, "monthlyPerUnit")),
       share: roundToNearestCent(sumUsd(prepaid, "monthlyPerUnit") + rounding),
       rounding,
       newAssets,
@@ -198,9 +206,18 @@ export function listExtraHostsToBuy({design}: Plan): ServerOrCloudCommitment[] {
   });
 }
 
-/** Returns the `kind` of servers or drives. Hard drives fit any model. */
-export const getHardwareKind = (family: string, region: string, model = ""): string =>
-  [family, region, family === "hosts" && model].filter(Boolean).join("/");
+/** Returns an asset at the price of buying more. A plan's cost averages that with the prices that were paid earlier. */
+export function withCurrentPrice(
+  asset: ServerOrCloudCommitment,
+  scenario: Scenario,
+  catalog: Catalog
+): ServerOrCloudCommitment {
+  const isAveraged = isHardwareAsset(asset) && scenario.hosts === "new" && getOwnedHardware(scenario) !== undefined;
+  if (!isAveraged) return asset;
+
+  const upfrontPerUnit = getCurrentPrice(asset.family, asset.region, getModelOfKind(asset), scenario, catalog);
+  return {...asset, upfrontPerUnit, monthlyPerUnit: upfrontPerUnit / asset.termMonths};
+}
 
 /** Counts the servers, drives and added hosts of a design, by `kind`. */
 export function countHeldHardware(allHosts: readonly RegionHosts[]): Map<string, number> {

@@ -144,7 +144,11 @@ export interface Approval extends ApprovedOrder {
   readonly design: OwnedHardware;
   /** What the user had before, which applies again if the approval is withdrawn. */
   readonly ownedBefore?: OwnedHardware;
+  /** The approvals that this one replaced, oldest first. The last one applies again if this one is withdrawn. */
+  readonly earlier?: readonly EarlierApproval[];
 }
+
+export type EarlierApproval = Omit<Approval, "earlier">;
 
 export const NO_HARDWARE: OwnedHardware = {clusters: [], globalTier: [], hosts: [], prepaid: []};
 
@@ -243,7 +247,7 @@ const orderFields = {
   isFirst: optional(isFlag)
 };
 
-const isApproval = hasFields<Approval>({
+const recordFields = {
   ...orderFields,
   clusters: isListOf(isCountIn(1, 1e6), 1),
   machines: isCountIn(1, 1e8),
@@ -253,6 +257,11 @@ const isApproval = hasFields<Approval>({
   nodesBefore: optional(isListOf(hasFields<OwnedPool>(poolFields))),
   design: isHardware,
   ownedBefore: optional(isHardware)
+};
+
+const isApproval = hasFields<Approval>({
+  ...recordFields,
+  earlier: optional(isListOf(hasFields<EarlierApproval>(recordFields)))
 });
 
 export const approvalFields = {

@@ -20,13 +20,14 @@ export function renameHardwareRegions(hardware: OwnedHardware, rename: Rename): 
 }
 
 export function renameApprovalRegions(approval: Approval, rename: Rename): Approval {
-  const {design, ownedBefore, undelivered} = approval;
+  const {design, ownedBefore, undelivered, earlier} = approval;
   const renameItems = ({order}: ApprovedOrder) => order.map((item) => ({...item, region: rename(item.region)}));
   return {
     ...approval,
     order: renameItems(approval),
-    ...(undelivered && {undelivered: undelivered.map((earlier) => ({...earlier, order: renameItems(earlier)}))}),
+    ...(undelivered && {undelivered: undelivered.map((pending) => ({...pending, order: renameItems(pending)}))}),
     design: renameHardwareRegions(design, rename),
-    ...(ownedBefore && {ownedBefore: renameHardwareRegions(ownedBefore, rename)})
+    ...(ownedBefore && {ownedBefore: renameHardwareRegions(ownedBefore, rename)}),
+    ...(earlier && {earlier: earlier.map((record) => renameApprovalRegions(record, rename))})
   };
 }

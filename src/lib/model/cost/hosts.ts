@@ -60,6 +60,7 @@ import {
   roundUpToVmSizes
 } from "./host-packing.js";
 import {countOwnedServers, listOtherServers} from "./owned-servers.js";
+import {listPaidHardware, type PaidHardware} from "./paid-prices.js";
 import {cacheByRates, createObjectDeduplicator, toAnonymousMachines} from "./price-cache.js";
 import {
   attributeCostToBomLine,
@@ -106,8 +107,13 @@ export function priceNewServers(
     regionLines.lines.length ? {id: `region${index + 1}`, ...countRegionHosts(regionLines, size, host, pricing)} : []
   );
 
+  const locate = (id: string, region: string, model: string): PaidSite => ({
+    id,
+    region,
+    ...listPaidHardware(region, model, pricing.scenario)
+  });
   const bought = regions.map(({id, summary, hosts, drives}) => ({
-    lines: priceRegionHardware(pricing, {id, region: summary.region}, hosts, drives, size, host),
+    lines: priceRegionHardware(pricing, locate(id, summary.region, size), hosts, drives, size, host),
     servers: {...summary, ...describeModel(size, pricing), ...computePowerDraw(summary, host, pricing)}
   }));
   const owned = regions.flatMap(({id, summary}) =>
@@ -124,7 +130,7 @@ export function priceNewServers(
         reserve: 0
       };
       return {
-        lines: priceRegionHardware(pricing, {id: ownedId, region: summary.region}, cited, undefined, model, capacity),
+        lines: priceRegionHardware(pricing, locate(ownedId, summary.region, model), cited, undefined, model, capacity),
         servers: {
           ...summary,
           ...counts,
@@ -160,18 +166,20 @@ export function findServersOfLine(
   );
 }
 
+type PaidSite = Site & PaidHardware;
+
 /** Prices a region's servers and hard drives. The result is cached, because most months of a forecast add no server. */
 const priceRegionHardware = cacheByRates(
   (
     rates,
-    site: Site,
+    {paidServers, paidDrives, ...site}: PaidSite,
     hosts: LowPlanHigh<ModelValue>,
     drives: LowPlanHigh<ModelValue> | undefined,
     size: string,
     host: HostCapacityAndWatts
   ) => [
-    ...buildServerCostLines(site, hosts, {size, ...host}, rates),
-    ...(drives ? buildHardDriveCostLines(site, drives, rates) : [])
+    ...buildServerCostLines(site, hosts, {size, ...host}, paidServers, rates),
+    ...(drives ? buildHardDriveCostLines(site, drives, paidDrives, rates) : [])
   ]
 );
 

@@ -7,18 +7,21 @@ import {
   productFormula,
   sumFormula
 } from "../../common/engine/common-formulas.js";
-import {createExactLowPlanHigh, type LowPlanHigh} from "../../common/engine/estimates.js";
+import type {LowPlanHigh} from "../../common/engine/estimates.js";
 import {type Formula, formula} from "../../common/engine/formula.js";
 import {
   branchOnModelValues,
   createValueCitingScenarioField,
   figure,
-  type ModelValue
+  type ModelValue,
+  type Operand,
+  toLowPlanHigh
 } from "../../common/engine/value.js";
 import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
 import {listFleetProviders} from "../../inputs/scenario/region-providers.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
 import {countLicensedCores} from "./licensed-cores.js";
+import {averagePaidPrice, type PaidLot} from "./paid-prices.js";
 import {cacheByRates} from "./price-cache.js";
 import {
   createCostLine,
@@ -215,6 +218,7 @@ export function buildServerCostLines(
   site: Site,
   hosts: LowPlanHigh<ModelValue>,
   {size, watts}: HostCapacityAndWatts & {readonly size: string},
+  paid: readonly PaidLot[],
   pricing: RateContext
 ): TraceableCostLine[] {
   const input = (name: string) => getServerModelCostParameter(name, size, pricing);
@@ -232,7 +236,7 @@ export function buildServerCostLines(
 
   const priced = findQuote(size, pricing).usd === undefined ? getServerPriceId(size) : "";
   const server = {price: input("server-usd"), watts, support: getSupportRate(size, pricing)};
-  const lines = priceEquipment({...site, kind: "server", item: "Server", priced}, server, hosts, pricing);
+  const lines = priceEquipment({...site, kind: "server", item: "Server", priced}, server, hosts, paid, pricing);
   return hasLicense ? [createOnPremCostLine(licenses, license, hosts, pricing), ...lines] : lines;
 }
 
@@ -240,24 +244,27 @@ export function buildServerCostLines(
 export function buildHardDriveCostLines(
   site: Site,
   servers: LowPlanHigh<ModelValue>,
+  paid: readonly PaidLot[],
   pricing: RateContext
 ): TraceableCostLine[] {
   const fields = {...site, kind: "drives", item: "Hard drives of a server", priced: "drives-usd"} as const;
-  return priceEquipment(fields, getHardDrivePriceAndPower(pricing), servers, pricing);
+  return priceEquipment(fields, getHardDrivePriceAndPower(pricing), servers, paid, pricing);
 }
 
 function priceEquipment(
   {id: siteId, region, kind, item, priced}: Site & Pick<HostLine, "kind" | "item" | "priced">,
-  {price, watts, support: rate}: Equipment,
+  {price: currentPrice, watts, support: rate}: Equipment,
   count: LowPlanHigh<ModelValue>,
+  paid: readonly PaidLot[],
   pricing: RateContext
 ): TraceableCostLine[] {
+  const price = averagePaidPrice(currentPrice, count, paid);
   const input = (id: string) => getOnPremCostParameter(id, pricing);
   const forAllUnits = (label: string, unit: string, rule: Formula, ...terms: ModelValue[]) =>
     figure(label, unit, rule, count, ...terms);
   const line = (
     fields: Pick<HostLine, "kind" | "item" | "priced" | "unit">,
-    price: ModelValue,
+    price: Operand,
     quantity: LowPlanHigh<ModelValue>
   ) => {
     const idSuffix = kind === "server" || fields.kind === kind ? fields.kind : `${kind}-${fields.kind}`;
@@ -296,12 +303,12 @@ interface HostLine extends Pick<TraceableCostLine, "id" | "region" | "kind" | "i
  */
 export function createOnPremCostLine(
   {id, region, kind, item, unit, priced}: HostLine,
-  price: ModelValue,
+  price: Operand,
   quantity: LowPlanHigh<ModelValue>,
   pricing: RateContext
 ): TraceableCostLine {
   const priceId = priced && `onprem/${priced}`;
   const row = priceId ? findCostParameterRow(priceId, pricing.book)[1] : userSuppliedPriceDefaultProvenance;
   const identity = {id, region, kind, item, unit, priceId, lineId: null, role: null, managementCluster: null};
-  return createCostLine(identity, createExactLowPlanHigh(price), quantity, row, pricing);
+  return createCostLine(identity, toLowPlanHigh(price), quantity, row, pricing);
 }

@@ -30,7 +30,7 @@ import {
   subtractHoldings,
   type UndatedItem
 } from "./item.js";
-import {addHeldLicense, addHypervisorLicense} from "./licenses.js";
+import {addHypervisorLicense, listLicenseHoldings} from "./licenses.js";
 import {listNodeHoldings} from "./nodes.js";
 import {listAssetItems, listLotHoldings, listOneTimeCostItems} from "./prepaid-items.js";
 import type {Ledger} from "./schedule.js";
@@ -46,7 +46,8 @@ export function buildLedger(
   const highestCounts = new Map(countClustersByRegion(planInstalledNodes(current) ?? periods[0].plan));
   let held = listOpeningHoldings(current, stock, periods[0]);
   const installed = [
-    ...listLotHoldings(ownedLots, current).flatMap((holding) => addHeldLicense(holding, current, catalog)),
+    ...listLotHoldings(ownedLots, current),
+    ...listLicenseHoldings(ownedLots, current, catalog),
     ...held
   ];
 
@@ -59,7 +60,9 @@ export function buildLedger(
     const prepaid = listAssetItems(prepayment, plan);
     const items = [
       ...listAddedClusters(plan, highestCounts),
-      ...prepaid.flatMap((item) => (item.cloudRegion === undefined ? addHypervisorLicense(item, plan, catalog) : [])),
+      ...prepaid.flatMap((item) =>
+        item.cloudRegion === undefined ? addHypervisorLicense(item, prepayment.lots, plan, catalog) : []
+      ),
       ...(month === start ? subtractHoldings(held, before) : []),
       ...prepaid.filter(({cloudRegion}) => cloudRegion !== undefined),
       ...(month ? [] : listOneTimeCostItems(plan))

@@ -5,12 +5,12 @@ import {roundToCents} from "../../../common/engine/formula-compiler.js";
 import {describeServerSize} from "../../../inputs/scenario/server-spec.js";
 import {getCloudRegionToDeployIn} from "../../../model/base/price-regions.js";
 import {listExpenses} from "../../../model/cost/bom-costs.js";
-import {findServersOfLine} from "../../../model/cost/hosts.js";
+import {findServersOfLine, type ServersToBuyInRegion} from "../../../model/cost/hosts.js";
+import {getModelOfKind} from "../../../model/cost/paid-prices.js";
 import {serverCostCategories} from "../../../model/cost/pricing.js";
 import type {Plan} from "../../../model/plan/values.js";
 import {listOneTimePrepayments} from "../owned-lots.js";
 import {
-  getHardwareKind,
   isHardwareAsset,
   type MonthlyServerAndCommitmentCost,
   roundToNearestCent,
@@ -54,11 +54,18 @@ export function listLotHoldings(lots: readonly ServerOrCloudCommitment[], plan: 
   return mergeHoldings(lots.map((lot) => ({product: describe(lot), quantity: lot.units, unitMonthly: 0})));
 }
 
-function describeHardware({kind, family, region}: ServerOrCloudCommitment, {cost}: Plan): Product {
+/** Returns the plan's servers of an asset's model, preferably those in its region. */
+export function findServersOfAsset(asset: ServerOrCloudCommitment, {cost}: Plan): ServersToBuyInRegion | undefined {
+  const sameModel = cost?.hosts.filter(({server}) => server === getModelOfKind(asset)) ?? [];
+  return sameModel.find(({region}) => region === asset.region) ?? sameModel[0] ?? cost?.hosts[0];
+}
+
+function describeHardware(asset: ServerOrCloudCommitment, plan: Plan): Product {
+  const {family, region} = asset;
   if (family === "drives")
     return {kind: "drives", name: "Hard drives", specification: "One set per server", region, unit: "sets"};
 
-  const server = cost?.hosts.find((each) => getHardwareKind(family, region, each.server) === kind) ?? cost?.hosts[0];
+  const server = findServersOfAsset(asset, plan);
   if (!server)
     return {kind: "server", name: "Host", specification: "Same as your existing hosts", region, unit: "hosts"};
 

@@ -24,7 +24,7 @@ import {
   type UndatedItem
 } from "./item.js";
 import {addDates, listHoldings} from "./ledger.js";
-import {addHeldLicense} from "./licenses.js";
+import {listLicenseHoldings} from "./licenses.js";
 import {isItemOf, listPendingItems} from "./pending.js";
 import {listLotHoldings} from "./prepaid-items.js";
 import {type Ledger, listHeld, listOrders} from "./schedule.js";
@@ -202,7 +202,8 @@ function listRequiredToday({current, catalog}: GrowthForecast): Holding[] {
     ...listExtraHostsToBuy(current)
   ];
   return [
-    ...listLotHoldings(assets, current).flatMap((holding) => addHeldLicense(holding, current, catalog)),
+    ...listLotHoldings(assets, current),
+    ...listLicenseHoldings(assets, current, catalog),
     ...listHoldings(current, current.design.hosts)
   ];
 }
