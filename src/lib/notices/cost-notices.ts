@@ -7,6 +7,7 @@ import {formatMonthAndYear} from "../common/text/dates.js";
 import {formatList, formatPercent} from "../common/text/format.js";
 import type {MessageParams} from "../common/text/message-template.js";
 import {listLoadedPriceBooks} from "../inputs/catalog/catalog-prices.js";
+import {getModelParameterRow} from "../inputs/catalog/lookup.js";
 import {formatMessage} from "../inputs/catalog/messages.js";
 import {getProviderPriceBookId, type PriceBook, priceBookIds, priceBookLabels} from "../inputs/catalog/price-books.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
@@ -87,11 +88,20 @@ export const priceWarningAndNoteCodes = Object.keys(checks).filter(
 );
 
 /** Reports the NAT gateway charges that sending Prometheus remote write traffic over a private network would avoid. */
-function checkNatProcessing({cost, catalog}: PriceCheckInput) {
+function checkNatProcessing({plan, cost, catalog}: PriceCheckInput) {
   const usd = sum(cost.lines, (line) =>
     line.kind === "transfer" && getFlowKind(line) === "nat-write" ? toNumberBranchingOnSamples(line.month.plan) : 0
   );
-  return usd >= 1 && createNotice(catalog, "remote-write-nat", {usd: Math.round(usd)});
+  return (
+    usd >= 1 &&
+    createNotice(catalog, "remote-write-nat", {usd: Math.round(usd), canPeer: canPeerNetworks(plan, catalog)})
+  );
+}
+
+/** Returns whether each management cluster's network can be peered with those of all its workload clusters. */
+export function canPeerNetworks({demand}: Pick<PlanForPricing, "demand">, catalog: Catalog): boolean {
+  const {value} = getModelParameterRow(catalog, "peered-networks");
+  return demand.managementClusters.every(({clusters}) => toNumberBranchingOnSamples(clusters) <= value);
 }
 
 function checkUnpriced({cost, catalog}: PriceCheckInput) {

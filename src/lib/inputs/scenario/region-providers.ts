@@ -60,6 +60,12 @@ export const listFleetPriceBookIds = (scenario: ProviderSettings & Pick<Scenario
   ...new Set(listFleetProviders(scenario).map((provider) => selectPriceBookId(provider, scenario)))
 ];
 
+/** Lists the clouds that workload clusters run in. They charge for those clusters' traffic, whatever the price book. */
+export const listWorkloadClouds = (scenario: ProviderSettings): PriceBookId[] =>
+  listFleetProviders(scenario)
+    .map(getProviderPriceBookId)
+    .filter((id) => id !== "onprem");
+
 /**
  * Rewrites a scenario so that `regionProviders` lists only the regions that differ from the main provider. The main
  * provider has at least one region, and is on premises if any region is, because lead times and hosts follow it.

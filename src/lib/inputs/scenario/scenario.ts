@@ -18,7 +18,7 @@ import {
 import {sumClustersAndMachinesInProfiles} from "./parse.js";
 import {indexProfileGrowth} from "./profile-growth.js";
 import {coversRegions, expandRegionShorthands, findRegionSettingProblem} from "./region-counts.js";
-import {listFleetPriceBookIds, normalizeRegionProviders} from "./region-providers.js";
+import {listFleetPriceBookIds, listWorkloadClouds, normalizeRegionProviders} from "./region-providers.js";
 import {hasChargebackPrices} from "./vm-sizes.js";
 
 /** Returns a fleet's default machine count: its cluster count times the NKP scaling guide's machines per cluster. */
@@ -73,10 +73,11 @@ const getDefaultClusterCount = ({environments = []}: ScenarioInput) =>
 export const resolvePriceBookId = (input: ScenarioInput): PriceBookId =>
   resolveDerivedChoices(normalizeRegionProviders(input)).priceBook;
 
-/** Lists every price book that a scenario uses, starting with its own. Only a hybrid fleet has more than one. */
+/** Lists every price book that a scenario uses, starting with its own and including those of its workload clusters. */
 export function resolvePriceBookIds(input: ScenarioInput): PriceBookId[] {
   const {provider = scenarioFields.provider.default, regionProviders = []} = normalizeRegionProviders(input);
-  return listFleetPriceBookIds({provider, regionProviders, priceBook: resolvePriceBookId(input)});
+  const settings = {provider, regionProviders, priceBook: resolvePriceBookId(input)};
+  return [...new Set([...listFleetPriceBookIds(settings), ...listWorkloadClouds(settings)])];
 }
 
 /** Returns whether a scenario runs on-premises on newly purchased servers. */

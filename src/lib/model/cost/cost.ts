@@ -277,9 +277,7 @@ function withPayments(
 function priceInfrastructure(plan: PlanForPricing, pricing: PricingContext): CostLinesWithHardware {
   const onPremises = selectOnPremisesPart(plan, pricing);
   const local = onPremises ? priceOnPremises(onPremises) : {lines: [], unpriced: [], fits: [], hosts: []};
-  if (!usesCloudPrices(pricing)) return local;
-
-  const cloud = priceCloudResources(plan, pricing);
+  const cloud = usesCloudPrices(pricing) ? priceCloudResources(plan, pricing) : {lines: [], unpriced: [], fits: []};
   const transfer = priceDataTransfer(plan, pricing);
   return {
     lines: [...local.lines, ...cloud.lines, ...transfer.lines],

@@ -5,9 +5,13 @@ import {sumValues, sumValuesBy} from "../../common/engine/common-formulas.js";
 import type {LowPlanHigh} from "../../common/engine/estimates.js";
 import {branchOnModelValues, figure, type ModelValue, type Operand, toLowPlanHigh} from "../../common/engine/value.js";
 import type {MessageParams} from "../../common/text/message-template.js";
+import {selectPriceBook} from "../../inputs/catalog/catalog-prices.js";
 import {getManagementLayoutParameter} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
+import {getProviderPriceBookId, type PriceBookId, priceBookLabels} from "../../inputs/catalog/price-books.js";
 import type {PriceRow} from "../../inputs/catalog/price-schemas.js";
+import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
+import {getRegionPriceBookId, getRegionProvider, listWorkloadClouds} from "../../inputs/scenario/region-providers.js";
 import {includesBomTier} from "../../inputs/tiers/registry.js";
 import {createSizingContext, getLoadCoefficientEstimate, type SizingContext} from "../base/context.js";
 import {findPriceRegion} from "../base/price-regions.js";
@@ -38,11 +42,11 @@ export interface Flow {
   readonly from: string;
   readonly to: string;
   readonly gib: LowPlanHigh<ModelValue>;
-  /** The price of a charge that does not depend on distance, such as NAT processing. Its traffic crosses no boundary. */
+  /** The price of a charge that does not depend on distance, such as NAT processing. It adds no traffic to any link. */
   readonly surcharge?: SurchargeItem | undefined;
 }
 
-type SurchargeItem = "transfer/nat" | "transfer/load-balancer" | "transfer/zone";
+type SurchargeItem = "transfer/nat" | "transfer/load-balancer" | "transfer/zone" | "transfer/internet";
 
 /** A region and the management clusters that run in it. */
 interface RegionContext extends PricingContext {
@@ -64,8 +68,24 @@ const surchargeByFlowKind: Readonly<Record<string, SurchargeItem>> = {
   "nat-write": "transfer/nat",
   "nat-upload": "transfer/nat",
   "balancer-write": "transfer/load-balancer",
-  "public-write": "transfer/zone"
+  "public-write": "transfer/zone",
+  "egress-write": "transfer/internet"
 };
+
+/** The kinds of traffic that workload clusters send. The management plane sends all others. */
+const workloadFlowKinds = ["managed", "remote-write", "nat-write", "zone-write", "public-write", "egress-write"];
+
+/** Returns the price book of the provider that a region's workload clusters run on. */
+function getWorkloadPriceBookId(region: string, {scenario}: PricingContext): PriceBookId {
+  const provider = getRegionProvider(region, scenario);
+  // Simulated machines run in their management cluster.
+  const isSimulated = getProviderMetadata(provider).machinesOn === "nothing";
+  return isSimulated ? getRegionPriceBookId(region, scenario) : getProviderPriceBookId(provider);
+}
+
+/** Returns whether a region's workload clusters run on another provider than its management clusters. */
+const isWorkloadElsewhere = (region: string, pricing: PricingContext): boolean =>
+  getWorkloadPriceBookId(region, pricing) !== getRegionPriceBookId(region, pricing.scenario);
 
 /** Returns the kind of traffic in the ID of a flow or of its cost line, such as "upload" in region2/upload. */
 export const getFlowKind = ({id}: Pick<Flow, "id">): string => id.split("/")[1] ?? id;
@@ -211,6 +231,7 @@ function listWorkloadTraffic(site: RegionContext): Traffic[] {
       [`zone-replication${idSuffix}`, computeCrossZoneGiB(allCopies, site), to, to]
     );
     if (to !== region) return [...traffic, [`remote-write${idSuffix}`, written, to]];
+    if (isWorkloadElsewhere(region, site)) return [...traffic, ["egress-write", written]];
 
     traffic.push(["zone-write", computeCrossZoneGiB(written, site)]);
     // Traffic to a public address pays the cross-zone rate even if it stays in its zone.
@@ -259,14 +280,22 @@ type TransferItem = "transfer/zone" | "transfer/region" | "transfer/continent" |
 
 /** Prices a plan's cross-zone and cross-region data transfer. The sender pays, and sending from on premises is free. */
 export function priceDataTransfer(plan: PlanForPricing, pricing: PricingContext): CostLinesAndUnpricedItems {
-  if (!usesCloudPrices(pricing)) return {lines: [], unpriced: []};
+  if (!usesCloudPrices(pricing) && !listWorkloadClouds(pricing.scenario).length) return {lines: [], unpriced: []};
   const priced = listFlows(plan, pricing).map((flow) => priceFlow(flow, pricing));
   return {lines: priced.flatMap(({lines}) => lines), unpriced: priced.flatMap(({unpriced}) => unpriced)};
 }
 
 function priceFlow(flow: Flow, fleetPricing: PricingContext): CostLinesAndUnpricedItems {
-  const pricing = getRegionPricing(flow.from, fleetPricing);
-  if (pricing.book.id === "onprem") return {lines: [], unpriced: []};
+  const local = getRegionPricing(flow.from, fleetPricing);
+  const isWorkload = workloadFlowKinds.includes(getFlowKind(flow));
+  const sender = isWorkload ? getWorkloadPriceBookId(flow.from, fleetPricing) : local.book.id;
+  if (sender === "onprem") return {lines: [], unpriced: []};
+
+  const pricing = sender === local.book.id ? local : selectBook(sender, fleetPricing);
+  if (!pricing) {
+    const params = {place: priceBookLabels[sender], item: "data transfer"};
+    return {lines: [], unpriced: [reportUnpricedFlow(flow, params, "priceBook", local)]};
+  }
   if (flow.surcharge) return priceSurcharge(flow, flow.surcharge, pricing);
 
   const {book} = pricing;
@@ -285,10 +314,19 @@ function priceFlow(flow: Flow, fleetPricing: PricingContext): CostLinesAndUnpric
   return priceVolume(flow, tiers, pricing);
 }
 
+/** Returns the context of a cloud that only workload clusters run in, or `undefined` if its prices are not loaded. */
+function selectBook(id: PriceBookId, pricing: PricingContext): PricingContext | undefined {
+  const catalog = selectPriceBook(pricing.catalog, id);
+  return catalog.prices?.id === id ? {book: catalog.prices, catalog, scenario: pricing.scenario} : undefined;
+}
+
 /** Prices a charge that does not depend on distance. It is free if the price book has no price for it. */
 function priceSurcharge(flow: Flow, item: SurchargeItem, pricing: PricingContext): CostLinesAndUnpricedItems {
   const region = findPriceRegion(flow.from, pricing);
-  return priceVolume(flow, region === undefined ? [] : findPriceTiers(pricing.book, region, item), pricing);
+  if (region === undefined) return priceVolume(flow, [], pricing);
+
+  const priced = item === "transfer/internet" ? getEgressItem(region, pricing) : item;
+  return priceVolume(flow, findPriceTiers(pricing.book, region, priced), pricing);
 }
 
 function priceVolume(flow: Flow, tiers: readonly PriceRow[], pricing: PricingContext): CostLinesAndUnpricedItems {

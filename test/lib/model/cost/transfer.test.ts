@@ -5,7 +5,7 @@ import {lowPlanHighKeys} from "../../../../src/lib/common/engine/estimates.js";
 import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
 import type {PriceBook} from "../../../../src/lib/inputs/catalog/price-books.js";
 import {loadPriceBook} from "../../../../src/lib/inputs/catalog/price-tables.js";
-import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import type {Scenario, ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import type {CostLineItem} from "../../../../src/lib/model/cost/cost.js";
 import {priceDataTransfer} from "../../../../src/lib/model/cost/traffic.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
@@ -35,7 +35,8 @@ const xl: ScenarioInput = {clusters: 1_800, machines: 36_000, regions, layout: "
 
 function transfer(input: ScenarioInput, book: PriceBook) {
   const planned = plan(input, catalog);
-  return evaluateAsNumbers(() => priceDataTransfer(planned, {book, scenario: planned.scenario, catalog}));
+  const scenario = {...planned.scenario, priceBook: book.id, provider: book.id as Scenario["provider"]};
+  return evaluateAsNumbers(() => priceDataTransfer(planned, {book, scenario, catalog}));
 }
 
 function findLine(lines: readonly CostLineItem[], id: string): CostLineItem {

@@ -9,10 +9,12 @@ import {formatMessage, formatVariant, type MessageKey} from "../../../inputs/cat
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {findProviderMetadata} from "../../../inputs/catalog/vocabulary.js";
 import type {FieldKey, ScenarioInput} from "../../../inputs/scenario/fields.js";
+import {listWorkloadClouds} from "../../../inputs/scenario/region-providers.js";
 import {usesNewOnPremServers} from "../../../inputs/scenario/scenario.js";
 import {commitmentTermMonths} from "../../../model/cost/cost.js";
 import {switchToBareMetal} from "../../../model/cost/licenses.js";
 import type {Plan} from "../../../model/plan/plan.js";
+import {canPeerNetworks} from "../../../notices/cost-notices.js";
 import {proposeHigherPodLimit} from "../../../notices/pod-limit.js";
 import {assessDesign, type DesignAssessment} from "../assessment/assess.js";
 import {formatMinutes} from "../assessment/requirements.js";
@@ -193,7 +195,9 @@ function listPurchaseOptions({scenario, platform}: Plan, months: number, {prices
   ];
 }
 
-function listMetricsOptions({scenario}: Plan, {prices}: Catalog): SavingOption[] {
+function listMetricsOptions(plan: Plan, catalog: Catalog): SavingOption[] {
+  const {scenario} = plan;
+  const {prices} = catalog;
   const {centraliseMetrics: hasThanos, managedMetrics, objectRetentionDays, rawRetentionDays} = scenario;
   if (!hasThanos && !managedMetrics) return [];
 
@@ -206,10 +210,11 @@ function listMetricsOptions({scenario}: Plan, {prices}: Catalog): SavingOption[]
     hasThanos &&
     objectRetentionDays > RETENTION_DAYS &&
     [rawRetentionDays, scenario.fiveMinuteRetentionDays].every((days) => days === "auto" || days <= RETENTION_DAYS);
+  const usesNat = scenario.remoteWritePath === "nat" && listWorkloadClouds(scenario).length > 0;
   const canScrapeLess = scenario.scrapeSeconds < SCRAPE_SECONDS;
 
   return [
-    ...offerIf(scenario.remoteWritePath === "nat", "private-network", {remoteWritePath: "private"}),
+    ...offerIf(usesNat, "private-network", {remoteWritePath: "private"}, {canPeer: canPeerNetworks(plan, catalog)}),
     ...offerIf(scenario.metricsFilter === "all", "filter-metrics", {metricsFilter: "filtered"}),
     ...offerIf(canShortenRaw, "raw-retention", {rawRetentionDays: RAW_RETENTION_DAYS}, {days: RAW_RETENTION_DAYS}),
     ...offerIf(canShortenAll, "retention", {objectRetentionDays: RETENTION_DAYS}, {days: RETENTION_DAYS}),

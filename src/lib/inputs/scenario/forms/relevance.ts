@@ -2,7 +2,7 @@
 
 import type {FieldKey, Scenario} from "../fields.js";
 import {listEnabledComponentIds, resolvePlatformId} from "../platform.js";
-import {isHybridFleet, listFleetPriceBookIds, listFleetProviders} from "../region-providers.js";
+import {isHybridFleet, listFleetPriceBookIds, listFleetProviders, listWorkloadClouds} from "../region-providers.js";
 import {canPriceVmManagers, hasVmManager} from "../vm-managers.js";
 import {providerHasQuotas} from "./amount-forms.js";
 import type {ScenarioFormContext} from "./form.js";
@@ -41,7 +41,12 @@ const rules: readonly RelevanceRule[] = [
     applies: usesCloud,
     reason: "Applies only to a cloud price book."
   },
-  {keys: ["instanceFamilies", "remoteWritePath"], applies: usesCloud, reason: "Applies only to a cloud price book."},
+  {keys: ["instanceFamilies"], applies: usesCloud, reason: "Applies only to a cloud price book."},
+  {
+    keys: ["remoteWritePath"],
+    applies: (scenario) => usesCloud(scenario) || listWorkloadClouds(scenario).length > 0,
+    reason: "Applies only in a cloud."
+  },
   {
     keys: ["controlPlaneTier", "extendedSupport"],
     applies: ({managedControlPlane}) => managedControlPlane,
