@@ -402,7 +402,9 @@
 - id: metrics.disk
   label: Disk
   unit: GB
-  formula: samplesGB [metrics.series] [set:scrapeInterval] [set:retention] [demand:bytes-per-sample]
+  formula: >-
+    samplesGB [metrics.series] [set:scrapeInterval] [set:retention] [demand:bytes-per-sample] [demand:head-hours]
+    [demand:wal-bytes-per-sample]
 - id: metrics.memory
   label: Memory
   unit: GB

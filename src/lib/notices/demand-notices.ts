@@ -1,6 +1,7 @@
 // Builds the notices about demand: exceeded limits, extrapolation beyond benchmarks, and the model's assumptions.
 
 import {extent, greatest, groups, sum} from "d3-array";
+import {buildLowLikelyHigh} from "../common/engine/estimates.js";
 import {toNumberBranchingOnSamples} from "../common/engine/value.js";
 import {formatMinutesWithoutUnit, formatQuantity, formatToAboutThreeDigits, lowerFirst} from "../common/text/format.js";
 import {toSentenceCase} from "../common/text/sentence-case.js";
@@ -20,7 +21,7 @@ import {
 } from "../model/base/limits.js";
 import {listCpuAndMemoryByComponent} from "../model/cluster/platform-breakdown.js";
 import type {SizedManagementCluster} from "../model/cluster/size-cluster.js";
-import {checkCoefficientsAgainstMeasuredRange} from "../model/demand/demand.js";
+import {checkCoefficientsAgainstMeasuredRange, estimateSeriesRangePerWorkloadCluster} from "../model/demand/demand.js";
 import {
   computeHostedControlPlaneResourceTotals,
   countHostedControlPlaneNodes,
@@ -31,6 +32,7 @@ import {
 import {findLimitForcingMoreManagementClusters} from "../model/fleet/cluster-count.js";
 import type {UnpricedPlanWithSizingDetails} from "../model/fleet/size-fleet.js";
 import type {TraceablePlan} from "../model/plan/values.js";
+import {checkBucketSurvival, checkDownsampling} from "./metrics-history.js";
 import {buildMetricsStorageSavingsNotice} from "./metrics-savings.js";
 import {createNotice} from "./notice.js";
 import {buildQuotaActionRequiredNotice, findUnknownQuotaName} from "./open-quotas.js";
@@ -69,6 +71,8 @@ export function buildCapacityAndAssumptionNotices(
     checkCustomOperatorQueue(plan, sized, catalog),
     isSmallFleet(plan, catalog) && createNotice(catalog, "small-fleet"),
     !skipSlowNotes && checkSeriesEstimate(plan, catalog),
+    checkDownsampling(plan, catalog),
+    checkBucketSurvival(plan, catalog),
     !skipSlowNotes && buildMetricsStorageSavingsNotice(plan, catalog),
     buildVersionNotices(plan.scenario, catalog),
     checkProviderMeasurements(plan, catalog),
@@ -377,14 +381,16 @@ function checkNodeMemory({bill}: PlanWithoutNotices, clusters: readonly SizedMan
 export const estimatesSeriesCount = ({centraliseMetrics, seriesPerCluster}: PlanWithoutNotices["scenario"]): boolean =>
   centraliseMetrics && seriesPerCluster === "auto";
 
-/** Warns that the metric series per cluster are only an estimate, because fleets of equal size can differ tenfold. */
+/** Warns that the metric series per cluster are only an estimate, and gives the range that simulations sample. */
 function checkSeriesEstimate({scenario, totals, demand}: PlanWithoutNotices, catalog: Catalog) {
   if (!estimatesSeriesCount(scenario)) return undefined;
   const formatLargest = (key: "prometheusMemoryGB" | "prometheusDiskGB") =>
     formatToAboutThreeDigits(
       Math.max(...demand.managementClusters.map((cluster) => toNumberBranchingOnSamples(cluster[key].likely)))
     );
+  const series = estimateSeriesRangePerWorkloadCluster(scenario, catalog);
   return createNotice(catalog, "series-not-measured", {
+    ...buildLowLikelyHigh((level) => Number(series[level].toPrecision(2))),
     memoryGB: formatLargest("prometheusMemoryGB"),
     diskGB: formatLargest("prometheusDiskGB"),
     stored: formatToAboutThreeDigits(toNumberBranchingOnSamples(totals.objectTB.plan))

@@ -8,6 +8,7 @@ import {getProviderControllerId, getProviderMetadata} from "../../lib/inputs/cat
 import {listFleetProviders} from "../../lib/inputs/scenario/region-providers.js";
 import {listManagementClusterDemands, type Plan} from "../../lib/model/plan/plan.js";
 import {prependInfeasibilityReason} from "../../lib/notices/headline.js";
+import {checkDownsampling} from "../../lib/notices/metrics-history.js";
 import {listNotices} from "../../lib/notices/plan-notices.js";
 import {allowsCompactClusters} from "../../lib/notices/topology-notices.js";
 import {findManagementClusterReplicaCounts} from "./bootstrap.js";
@@ -71,7 +72,12 @@ export function listConfigNotices(context: ConfigGenerationInputs): ConfigNotice
     hasNoMaker: hasHosted && !controlPlaneProvider,
     makers: controlPlaneProvider ? [controlPlaneProvider] : []
   }) as ConfigNotice[];
-  return [...listOtherProviderNotices(context), ...notices];
+  const retention = checkDownsampling(plan, context.catalog);
+  return [
+    ...listOtherProviderNotices(context),
+    ...(retention ? [{...retention, level: "warning" as const}] : []),
+    ...notices
+  ];
 }
 
 /** Names the providers of a hybrid fleet that the generated files do not cover. */

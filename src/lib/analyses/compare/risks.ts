@@ -7,6 +7,7 @@ import {formatMessage, type MessageKey} from "../../inputs/catalog/messages.js";
 import {type BomTierId, getBomTierContainingRole} from "../../inputs/tiers/registry.js";
 import {getSizingMethodTraits} from "../../model/base/basis-traits.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
+import {estimateSeriesRangePerWorkloadCluster} from "../../model/demand/demand.js";
 import {isWorkable} from "../../model/evaluation/violations.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {listEstimatedCostLines} from "../../notices/cost-notices.js";
@@ -110,11 +111,12 @@ function assessEstimates(planned: Plan, {catalog}: GrowthForecast): Assumption[]
   const isExtrapolated = listWarnings(planned).some(
     ({code}) => code === "extrapolated" || code === "platform-extrapolated"
   );
+  const series = estimateSeriesRangePerWorkloadCluster(scenario, catalog);
   const sized = hardware.filter((line) => !metrics.includes(line));
 
   return [
     toRisk("prices", listEstimatedCostLines(cost.lines)),
-    toRisk("metrics", metrics),
+    toRisk("metrics", metrics, {factor: Number((series.high / (series.likely || 1)).toPrecision(2))}),
     {...toRisk("sizing", sized, {isFromGuide, isExtrapolated}), isBenchmarked: !isFromGuide && !isExtrapolated}
   ];
 }

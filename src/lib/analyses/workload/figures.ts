@@ -17,7 +17,7 @@ import {getRowById} from "../../inputs/catalog/lookup.js";
 import type {Catalog, ReferenceTables} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {getLoadCoefficientEstimate} from "../../model/base/context.js";
-import {metricSeriesMemoryGBFormula, prometheusDiskGBFormula} from "../../model/demand/demand.js";
+import {localMetricsDiskGBFormula, metricSeriesMemoryGBFormula} from "../../model/demand/demand.js";
 import {getRolloutParameterEstimate} from "../../model/rollout/groups.js";
 import {type WorkloadClusterFieldKey, type WorkloadClusterSettings, workloadClusterFieldDefinitions} from "./fields.js";
 
@@ -165,6 +165,6 @@ export const hpaScalingMinutesFormula: Formula = {
 const namedFormulas: Readonly<Record<string, Formula>> = {
   ceilingOfRatio: ceilRatioFormula,
   paceByDefault: hpaScalingMinutesFormula,
-  samplesGB: prometheusDiskGBFormula,
+  samplesGB: localMetricsDiskGBFormula,
   memoryForSeries: metricSeriesMemoryGBFormula
 };

@@ -7,7 +7,7 @@ import {
   sumOfProductsDividedBy1000Formula,
   sumValues
 } from "../../common/engine/common-formulas.js";
-import {createExactLowLikelyHigh, type LowLikelyHigh} from "../../common/engine/estimates.js";
+import {buildLowLikelyHigh, createExactLowLikelyHigh, type LowLikelyHigh} from "../../common/engine/estimates.js";
 import {defineVariadicFormula, formatOperandsInChunks, formula} from "../../common/engine/formula.js";
 import {memoize} from "../../common/engine/memoize.js";
 import {
@@ -654,11 +654,16 @@ function servedVersions({scenario: {capiVersion}, catalog}: ClusterContext): Mod
 }
 
 /**
- * Computes the disk space (GB) that Prometheus needs for its retention period. Source: Prometheus documentation,
+ * Computes the disk space (GB) of the blocks that Prometheus retains. Source: Prometheus documentation,
  * storage.
  */
 export const prometheusDiskGBFormula = formula(
   "{series} / {scrape interval in seconds} × {days} × 86,400 × {bytes per sample} / 10^9"
+);
+
+/** Computes the disk space (GB) of a local time series database: its blocks, write-ahead log and head chunks. */
+export const localMetricsDiskGBFormula = formula(
+  "{series} / {scrape interval in seconds} × ({days} × 86,400 × {bytes per sample} + {hours in the head} × 3,600 × ({WAL bytes per sample} + {bytes per sample})) / 10^9"
 );
 
 /**
@@ -681,7 +686,14 @@ function estimateMonitoringDemand(
   const series = estimateTotalSeries(load, nodes, capiSeries, context);
   const stateMetrics = [constant("state-metrics-memory"), constant("state-metrics-memory-per-series"), capiSeries];
   const prometheus = [constant("prometheus-memory"), constant("prometheus-memory-per-series"), series];
-  const diskOperands = [series, input("scrapeSeconds"), input("prometheusRetentionDays"), constant("bytes-per-sample")];
+  const diskOperands = [
+    series,
+    input("scrapeSeconds"),
+    input("prometheusRetentionDays"),
+    constant("bytes-per-sample"),
+    constant("head-hours"),
+    constant("wal-bytes-per-sample")
+  ];
 
   return {
     capiSeries,
@@ -699,7 +711,7 @@ function estimateMonitoringDemand(
     ),
     prometheusCores: evaluateLoadMetricFormula("prometheusCores")`
       {cores per million series}${constant("prometheus-cores-per-million-series")} × {series}${series} / 1,000,000`,
-    prometheusDiskGB: evaluateLoadMetricFormula("prometheusDiskGB", prometheusDiskGBFormula, ...diskOperands)
+    prometheusDiskGB: evaluateLoadMetricFormula("prometheusDiskGB", localMetricsDiskGBFormula, ...diskOperands)
   };
 }
 
@@ -765,7 +777,8 @@ function estimateSeriesFromClusterSize(load: ManagedMachineCountsByRole, context
     + {vCPU per worker}${getWorkloadWorkerVcpu(context)} × {series per vCPU}${row("series-per-vcpu")})`;
   const pods = figure("Series from pods", "series")`
     ({machines}${machines} − {clusters}${clusters})
-    × {pods per machine}${constant("pods-per-node")} × {series per pod}${row("series-per-pod")}`;
+    × {pods per machine}${constant("pods-per-node")} × ({series per pod}${row("series-per-pod")}
+    + max(0, {containers per pod}${constant("containers-per-pod")} − 1) × {series per container}${context.rule("series-per-container")})`;
 
   const filtered = figure("Series from workload clusters", "series", sumFormula, baseSeries, additionalSeries, pods);
   if (scenario.metricsFilter === "filtered") return filtered;
@@ -777,10 +790,14 @@ function estimateSeriesFromClusterSize(load: ManagedMachineCountsByRole, context
  * Returns the average metric series that a workload cluster would send to centralized monitoring: the scenario's value,
  * or else an estimate.
  */
-export function estimateSeriesPerWorkloadCluster(scenario: Scenario, catalog: Catalog): number {
-  const {likely} = evaluateAsNumbers(() => {
+export const estimateSeriesPerWorkloadCluster = (scenario: Scenario, catalog: Catalog): number =>
+  estimateSeriesRangePerWorkloadCluster(scenario, catalog).likely;
+
+/** Returns `estimateSeriesPerWorkloadCluster()` with its low and high estimates. */
+export function estimateSeriesRangePerWorkloadCluster(scenario: Scenario, catalog: Catalog): LowLikelyHigh {
+  const series = evaluateAsNumbers(() => {
     const context = createSizingContext(scenario, catalog);
     return toLowLikelyHigh(estimateWorkloadClusterSeries(countFleetMachines(context), context));
   });
-  return Math.round(likely / scenario.clusters);
+  return buildLowLikelyHigh((level) => Math.round(series[level] / scenario.clusters));
 }

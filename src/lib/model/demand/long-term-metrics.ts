@@ -5,8 +5,8 @@ import {formula} from "../../common/engine/formula.js";
 import {figure, type ModelValue, type Operand, toLikelyNumber} from "../../common/engine/value.js";
 import {type ClusterContext, evaluateLoadMetricFormula, type SizingContext} from "../base/context.js";
 import {
-  downsampledToRawSizeRatioFormula,
   estimateCompactorScratchDiskGB,
+  estimateDownsampledShare,
   estimateStoredDaysByResolution
 } from "./thanos-blocks.js";
 
@@ -39,18 +39,9 @@ export function estimateThanosStorageDemand(
 /** Converts the days that are stored at each resolution to the days of raw samples that take the same space. */
 function countRawEquivalentDays(
   {raw, fiveMinute, hourly}: Record<"raw" | "fiveMinute" | "hourly", Operand>,
-  {constant, rule, input}: ClusterContext
+  context: ClusterContext
 ): Operand {
-  const scrape = input("scrapeSeconds");
-  const share = (resolution: string) =>
-    figure(
-      "Downsampled size relative to raw samples",
-      "times",
-      downsampledToRawSizeRatioFormula,
-      constant("downsampled-aggregates"),
-      scrape,
-      rule(resolution)
-    );
+  const share = (resolution: string) => estimateDownsampledShare(resolution, context);
   return figure("Stored samples, in days of raw samples", "days")`
     {raw days}${raw} + {5-minute days}${fiveMinute} × {5-minute size}${share("thanos-medium-resolution")}
     + {1-hour days}${hourly} × {1-hour size}${share("thanos-low-resolution")}`;

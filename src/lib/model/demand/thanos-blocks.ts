@@ -36,15 +36,36 @@ export function getRetentionDaysByResolution({
   };
 }
 
+/**
+ * Returns the days in the largest block that forms under a retention period. The compactor merges 2-day blocks at the
+ * end of each 14 days, and still uses those that expired within the last day. lab/thanos-retention.ts measures this.
+ */
+export function estimateBlockDays(retentionDays: ModelValue, {rule}: SizingParameterGetters): ModelValue {
+  return figure("Days in the largest block", "days")`
+    min({days per full-size block}${rule("compactor-days")}, 2 × ceil((ceil({retention}${retentionDays}) + 1) / 2))`;
+}
+
+/** Returns the days in the largest raw block and in the largest 5-minute block, which is 0 without downsampling. */
+function estimateLargestBlockDays(context: SizingParameterGetters): Record<"raw" | "fiveMinute", ModelValue> {
+  return {
+    raw: estimateBlockDays(getRetentionDaysByResolution(context).raw, context),
+    fiveMinute: figure("Days in the largest 5-minute block", "days")`
+      min(1, {resolutions}${context.input("resolutions")} − 1) × {days per full-size block}${context.rule("compactor-days")}`
+  };
+}
+
 /** Returns the days of samples in the bucket at each resolution, which is 0 for a resolution that is not kept. */
 export function estimateStoredDaysByResolution(
   context: SizingParameterGetters
 ): Record<"raw" | "fiveMinute" | "hourly", Operand> {
   const {raw, fiveMinute, hourly} = getRetentionDaysByResolution(context);
   const delay = context.constant("object-days-beyond");
+  // Half of the delay is that of deleting replaced blocks. The rest is in proportion to the span of the largest block.
+  const rawDelay = figure("Extra days of raw samples", "days")`
+    {with full-size blocks}${delay} × (1 + {days per block}${estimateBlockDays(raw, context)} / {days per full-size block}${context.rule("compactor-days")}) / 2`;
   const resolutions = context.input("resolutions");
   return {
-    raw: figure("Days of raw samples in object storage", "days")`{retention}${raw} + {deletion delay}${delay}`,
+    raw: figure("Days of raw samples in object storage", "days")`{retention}${raw} + {deletion delay}${rawDelay}`,
     fiveMinute: figure("Days of 5-minute samples in object storage", "days")`
       min(1, {resolutions}${resolutions} − 1) × ({retention}${fiveMinute} + {deletion delay}${delay})`,
     hourly: figure("Days of 1-hour samples in object storage", "days")`
@@ -56,6 +77,12 @@ export function estimateStoredDaysByResolution(
 export const downsampledToRawSizeRatioFormula = formula(
   "min(1, {aggregates} × {scrape interval in seconds} / {resolution in seconds})"
 );
+
+/** Estimates that fraction for the resolution in a rule, such as "thanos-medium-resolution". */
+export function estimateDownsampledShare(resolution: string, {constant, input, rule}: SizingParameterGetters): Operand {
+  const terms = [constant("downsampled-aggregates"), input("scrapeSeconds"), rule(resolution)];
+  return figure("Downsampled size relative to raw samples", "times", downsampledToRawSizeRatioFormula, ...terms);
+}
 
 /**
  * Estimates the number of Thanos streams. A stream is the sequence of TSDB blocks that one Prometheus replica or
@@ -83,8 +110,10 @@ export function estimateCompactedBlocksPerStream(context: SizingParameterGetters
  */
 export const seriesChurnFactorFormula = formula("1 + {daily pod churn} × {days per block}");
 
-export function estimateSeriesChurnFactor({constant, rule}: SizingParameterGetters): Operand {
-  const terms = [constant("thanos-pod-churn"), rule("compactor-days")];
+export function estimateSeriesChurnFactor(context: SizingParameterGetters): Operand {
+  const {raw, fiveMinute} = estimateLargestBlockDays(context);
+  const days = figure("Days in the largest block", "days")`max({raw}${raw}, {5-minute}${fiveMinute})`;
+  const terms = [context.constant("thanos-pod-churn"), days];
   return figure("Series in a compacted block per active series", "times", seriesChurnFactorFormula, ...terms);
 }
 
@@ -112,12 +141,11 @@ export const compactorScratchDiskGBFormula = formula(
 /** Estimates a compactor's peak scratch disk usage in GB, without a margin. */
 export function estimateCompactorScratchDiskGB(series: Operand, context: SizingParameterGetters): Operand {
   const {constant, input, rule} = context;
-  const samples = [
-    estimateLargestPrometheusSeriesCount(series, context),
-    input("scrapeSeconds"),
-    rule("compactor-days")
-  ];
-  const block = figure("Largest raw block", "GB", rawBlockGBFormula, ...samples, constant("bytes-per-sample"));
+  const {raw, fiveMinute} = estimateLargestBlockDays(context);
+  const days = figure("Largest block, in days of raw samples", "days")`
+    max({raw days}${raw}, {5-minute days}${fiveMinute} × {5-minute size}${estimateDownsampledShare("thanos-medium-resolution", context)})`;
+  const samples = [estimateLargestPrometheusSeriesCount(series, context), input("scrapeSeconds"), days];
+  const block = figure("Largest block", "GB", rawBlockGBFormula, ...samples, constant("bytes-per-sample"));
   const terms = [rule("compactor-concurrency"), constant("compactor-source-ratio"), block];
   return figure("Peak compactor scratch space", "GB", compactorScratchDiskGBFormula, ...terms);
 }
