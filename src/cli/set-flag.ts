@@ -28,7 +28,7 @@ function applyPair(input: ScenarioInput, pair: string): ScenarioInput {
       `must be ID=VALUE pairs without thousands separators, such as limit/prism-vms=25000, got ${quoteForMessage(pair)}`
     );
   if (value.includes("~")) throw new Error(`${id} must be a single number. For a range, use --uncertain`);
-  if (id === "price/price-level")
+  if (id === "price/price-level" || id === "price/region-prices")
     throw new Error(`${id} applies only to simulations. To scale cloud prices, use --discount-percent`);
 
   const [kind, name = ""] = id.split(/\/(.*)/);

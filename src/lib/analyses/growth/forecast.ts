@@ -62,6 +62,8 @@ export interface GrowthForecast extends Ledger {
   readonly catalog: Catalog;
   readonly periodsFrom: Periods["periodsFrom"];
   readonly payments: readonly PaymentTotalsForPeriod[];
+  /** The servers and commitments that the user has at the start. */
+  readonly ownedLots: readonly Lot[];
   /** The servers and commitments that are held after the first order. */
   readonly firstLots: readonly Lot[];
   /** The upfront cost, monthly cost and TCO, or `undefined` without prices. */
@@ -184,6 +186,7 @@ export function buildForecast(growth: GrowthForecastInputs, tables: Catalog): Gr
     installed,
     orders,
     payments,
+    ownedLots,
     firstLots: prepayments[0]?.lots ?? [],
     money: summarizeForecastCosts({current, periods, months, orders, installed}, payments, ownedUsd, owedAfterward)
   };

@@ -18,7 +18,8 @@ import {runMonteCarloForEachMonth} from "./growth-risk.js";
 import {parseSimulationUrlQuery} from "./link.js";
 import {keepValidDistributionOverrides} from "./overrides.js";
 import {defaultSimulationSettings, listUncertainModelParameters, type SimulationSettings} from "./parameters.js";
-import {type CostsPerSimulation, simulateCosts} from "./simulate.js";
+import {type PriceRatios, simulatePriceRatios, sumPaidAmounts} from "./purchase-prices.js";
+import {simulateCosts} from "./simulate.js";
 import {roundSimulatedValue, summarizeSamples} from "./summary.js";
 
 /**
@@ -26,9 +27,10 @@ import {roundSimulatedValue, summarizeSamples} from "./summary.js";
  * The budget is rounded to three significant digits and is never below the planned TCO.
  */
 export function simulateP90Budget(
-  {growth, periods, money, catalog}: GrowthForecast,
+  forecast: GrowthForecast,
   uncertainty: SimulationSettings = defaultSimulationSettings
 ): number | undefined {
+  const {growth, periods, money, catalog} = forecast;
   if (!money) return undefined;
 
   // Simulate only the first and last period. Each simulation then scales the planned purchases, monthly payments and
@@ -43,37 +45,56 @@ export function simulateP90Budget(
       ) as MonthlyFleetSize;
       const minCounts = Object.fromEntries(design.subfleets.map(({name, clusters}) => [name, clusters.length]));
       const packing = {...reuseBinPacking(cost?.hosts), minCounts};
-      const simulate: typeof simulateCosts = (input, tables, draws) => simulateCosts(input, tables, draws, packing);
-      const [results] = runMonteCarloForEachMonth([peak.month], growth, catalog, uncertainty, simulate) as [
-        CostsPerSimulation
-      ];
-      return {results, cost: plan(withFleetSize(growth.scenario, peak), catalog, packing).cost};
+      const planned = plan(withFleetSize(growth.scenario, peak), catalog, packing);
+      const [simulated] = runMonteCarloForEachMonth(
+        [peak.month],
+        growth,
+        catalog,
+        uncertainty,
+        (input, tables, draws) => ({
+          results: simulateCosts(input, tables, draws, packing),
+          getPrices: simulatePriceRatios(planned, tables, draws)
+        })
+      );
+      return {...(simulated as NonNullable<typeof simulated>), cost: planned.cost};
     }
   );
 
   const simulatedResults = ends.map(({results}) => results);
   const planned = ends.map(({cost}) => cost);
-  const costRatio = (
-    key: "upfront" | "eachMonth" | "month",
-    draw: number,
-    aggregate: (usd: number[]) => number | undefined
-  ) =>
+  const costRatio = (key: "eachMonth" | "month", draw: number, aggregate: (usd: number[]) => number | undefined) =>
     (aggregate(simulatedResults.map((results) => results[key][draw] ?? 0)) ?? 0) /
     (aggregate(planned.map((cost) => cost?.[key].plan ?? 0)) || Number.NaN);
   const plannedHardware = sum(planned, (cost) => cost && cost.month.plan - cost.eachMonth.plan);
   const hardwareRatio = (draw: number) =>
     sum(simulatedResults, ({month, eachMonth}) => (month[draw] ?? 0) - (eachMonth[draw] ?? 0)) / plannedHardware;
 
-  const totals = Float64Array.from({length: uncertainty.draws}, (_, draw) => {
+  const paid = sumPaidAmounts(forecast);
+  const purchases = money.atStart + money.later;
+  const plannedUpfront = max(planned, (cost) => cost?.upfront.plan) ?? 0;
+  const plannedPaid = Math.min(plannedUpfront, paid.getUpfront({server: 1, cloud: 1}));
+  const simulatePurchases = (draw: number, prices: PriceRatios) => {
     // Hosts that are added to existing ones are in no plan's upfront cost, so they scale with the amortized cost.
-    const purchases = costRatio("upfront", draw, max) || costRatio("month", draw, max) || 1;
-    const payments =
-      (money.atStart + money.later) * purchases +
-      (money.allMonths + (money.owedAfterward ?? 0)) * (costRatio("eachMonth", draw, sum) || 1);
+    if (!plannedUpfront) return purchases * (costRatio("month", draw, max) || 1);
 
-    // Servers scale alike before and after they are approved.
-    const ownedRatio = planned[0]?.hosts.length ? purchases : hardwareRatio(draw);
-    return payments + (money.depreciation && money.depreciation * ownedRatio);
+    // Hardware beyond the plan's is renewed as often as the plan's. What is paid for cannot cost more, or be returned.
+    const price = planned[0]?.hosts.length ? prices.server : prices.cloud;
+    const upfront = max(simulatedResults, (results) => results.upfront[draw]) ?? 0;
+    const added = Math.max(0, upfront - paid.getUpfront(prices)) - price * (plannedUpfront - plannedPaid);
+    return Math.max(0, price * purchases + (added * (purchases + plannedPaid)) / plannedUpfront);
+  };
+
+  const remainingValue = money.earlierPurchases ?? 0;
+  const hostDepreciation = Math.max(0, money.depreciation - remainingValue);
+  const totals = Float64Array.from({length: uncertainty.draws}, (_, draw) => {
+    const prices = (ends[0] as (typeof ends)[number]).getPrices(draw);
+    const recurring =
+      (money.allMonths + (money.owedAfterward ?? 0)) * (costRatio("eachMonth", draw, sum) || 1) -
+      paid.committed * (prices.cloud - 1);
+
+    // The plan can use more of the existing hosts, but their price is paid.
+    const depreciation = hostDepreciation >= 1 ? (hostDepreciation * hardwareRatio(draw)) / prices.server : 0;
+    return simulatePurchases(draw, prices) + recurring + depreciation + remainingValue;
   });
   return Math.max(Math.round(money.tco), roundSimulatedValue(summarizeSamples(totals)?.p90 ?? 0));
 }

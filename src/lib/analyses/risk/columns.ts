@@ -239,7 +239,7 @@ export function createMonteCarloInputReaders(
   value: (parameter: number) => ScalarOrMonteCarloSamples,
   apply: ApplyFormula
 ): ModelInputs {
-  const {rows, drawn: sampledFields, factor} = indexParameters(parameters);
+  const {rows, drawn: sampledFields, factors} = indexParameters(parameters);
   const readField = (field: UncertainScenarioField): ScalarOrMonteCarloSamples => {
     const parameter = sampledFields.get(field);
     return parameter === undefined ? Number(scenario[field]) : value(parameter);
@@ -273,7 +273,11 @@ export function createMonteCarloInputReaders(
       const entry = rows.get(row);
       if (entry?.way === "value" && levels.includes(column)) return value(entry.parameter);
       if (entry?.way === "share") return inRange(entry.parameter, file, row, column) ?? baseValue;
-      return factor !== undefined && column === "usd" ? apply(productFormula, [baseValue, value(factor)]) : baseValue;
+      if (column !== "usd") return baseValue;
+      return factors.reduce<ScalarOrMonteCarloSamples>(
+        (usd, factor) => apply(productFormula, [usd, value(factor)]),
+        baseValue
+      );
     }
   };
 }
@@ -281,11 +285,11 @@ export function createMonteCarloInputReaders(
 function indexParameters(parameters: readonly UncertainModelParameter[]) {
   const rows = new Map<DataRowWithCitation, {parameter: number; way: "value" | "share"}>();
   const sampledFields = new Map<string, number>();
-  let factor: number | undefined;
+  const factors: number[] = [];
   parameters.forEach(({enters}, parameter) => {
-    if (enters.way === "factor") factor = parameter;
+    if (enters.way === "factor") factors.push(parameter);
     else if (enters.way === "input") sampledFields.set(enters.field, parameter);
     else if (enters.way !== "growth") rows.set(enters.row, {parameter, way: enters.way});
   });
-  return {rows, drawn: sampledFields, factor};
+  return {rows, drawn: sampledFields, factors};
 }

@@ -10,7 +10,7 @@ import type {ScalingGuideBomRow} from "../../inputs/catalog/schemas.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {type FieldKey, type Scenario, scenarioFields} from "../../inputs/scenario/fields.js";
 import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
-import {listFleetPriceBookIds} from "../../inputs/scenario/region-providers.js";
+import {resolvePriceBookIds} from "../../inputs/scenario/scenario.js";
 import {createSizingContext} from "../../model/base/context.js";
 import {
   computePositionWithinScaleTier,
@@ -20,6 +20,7 @@ import {
 } from "../../model/base/guide.js";
 import type {UnpricedPlan} from "../../model/fleet/size-fleet.js";
 import {isSingleValued, type ParameterDistribution} from "./distributions.js";
+import {estimateBorrowedPriceSpread} from "./region-prices.js";
 
 /** The kinds of parameter that a simulation can vary. The kind prefixes a parameter's ID, as in "input/clusters". */
 export const uncertainParameterKinds = ["constant", "guide", "price", "input", "growth"] as const;
@@ -133,7 +134,7 @@ export function listUncertainModelParameters(
   const all = [
     ...catalog.constants.map((row) => createParameter(row, "constant", {way: "value", row})),
     ...guideParameters(figures, catalog),
-    ...priceParameters(scenario, catalog),
+    ...priceParameters(figures, catalog),
     ...inputParameters(scenario, overrides)
   ];
   return all.map((parameter) => {
@@ -241,18 +242,22 @@ function positionsIn({scenario, tier, demand}: UnpricedPlan, catalog: Catalog): 
 
 /**
  * Lists the price parameters. Each server and traffic price varies independently, while one factor scales all of a
- * cloud's list prices.
+ * cloud's list prices. A second factor covers the regions that borrow their prices.
  */
-function priceParameters(scenario: Scenario, {prices: book, spreads}: Catalog): UncertainModelParameter[] {
+function priceParameters(figures: UnpricedPlan, catalog: Catalog): UncertainModelParameter[] {
+  const {scenario} = figures;
+  const {prices: book, spreads} = catalog;
   const {priceBook} = scenario;
   if (book?.id !== priceBook) return [];
   const inputs = [...(priceBook === "onprem" ? book.host : []), ...book.traffic];
   const rowParameters = inputs.map((row) => createParameter(row, "price", {way: "value", row}));
-  if (listFleetPriceBookIds(scenario).every((id) => id === "onprem")) return rowParameters;
-  return [
-    createParameter(getRowById(spreads, PRICE_LEVEL, "risk/spreads.csv"), "price", {way: "factor"}),
-    ...rowParameters
-  ];
+  if (resolvePriceBookIds(scenario).every((id) => id === "onprem")) return rowParameters;
+
+  const factors = [
+    getRowById(spreads, PRICE_LEVEL, "risk/spreads.csv"),
+    estimateBorrowedPriceSpread(figures, catalog) ?? []
+  ].flat();
+  return [...factors.map((row) => createParameter(row, "price", {way: "factor"})), ...rowParameters];
 }
 
 /** Lists the scenario inputs as parameters. An input set to "auto" is included only if the user gave it a range. */

@@ -1,4 +1,6 @@
+import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
+import {approvePlan} from "../../../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {simulateP90Budget} from "../../../../src/lib/analyses/risk/budget.js";
 import {getThreePointEstimate} from "../../../../src/lib/analyses/risk/distributions.js";
@@ -8,15 +10,15 @@ import {
   listUncertainModelParameters
 } from "../../../../src/lib/analyses/risk/parameters.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
-import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {catalog, pricedCatalog} from "../../../support/library.js";
+import {getCatalog} from "../../../sizing-properties/fleets.js";
+import {catalog} from "../../../support/library.js";
 
 const TODAY = "2026-12-21";
 
 /** Returns the cost summary and P90 budget when only the `marked` parameters are uncertain. */
-async function budgetWith(input: ScenarioInput, marked: DistributionOverridesByParameterId) {
-  const priced = await pricedCatalog(resolvePriceBookId(input));
+function budgetWith(input: ScenarioInput, marked: DistributionOverridesByParameterId) {
+  const priced = getCatalog(input);
   const fixedValues = listUncertainModelParameters(plan(input, priced), priced, {}).flatMap(({id, kind, spread}) => {
     const [, likely] = getThreePointEstimate(spread);
     return kind === "input" ? [] : [[id, {kind: "pert", low: likely, likely, high: likely}]];
@@ -32,38 +34,116 @@ async function budgetWith(input: ScenarioInput, marked: DistributionOverridesByP
 const spread = (p10: number, p50: number, p90: number) => ({kind: "quantiles", p10, p50, p90}) as const;
 
 describe("P90 budget", () => {
-  test("adds a margin only to server purchases if only the server price is uncertain", async () => {
+  test("adds a margin only to server purchases if only the server price is uncertain", () => {
     // This server's price includes support, so no monthly payment depends on it.
     const input = {clusters: 300, provider: "metal3", hosts: "new", serverSize: "64-cores"} as const;
     const marks = {"price/onprem/one-socket/server-usd": spread(18_000, 18_600, 19_530)};
-    const {atStart, later, allMonths, budget} = await budgetWith(input, marks);
+    const {atStart, later, allMonths, budget} = budgetWith(input, marks);
     expect(atStart % 18_600).toBe(0);
     expect(budget / (1.05 * (atStart + later) + allMonths)).toBeCloseTo(1, 2);
   });
 
-  test("does not depend on the amortization period", async () => {
+  test("does not depend on the amortization period", () => {
     const input = {clusters: 300, provider: "metal3", hosts: "new", prices: {"onprem/server-usd": 20_000}} as const;
-    const {total, budget} = await budgetWith(input, {"price/onprem/amortisation-months": spread(40, 60, 80)});
+    const {total, budget} = budgetWith(input, {"price/onprem/amortisation-months": spread(40, 60, 80)});
     expect(budget / total).toBeCloseTo(1, 2);
   });
 
-  test("is 20% higher when P90 list prices are 20% higher, with or without commitments", async () => {
+  test("is 20% higher when P90 list prices are 20% higher, with or without commitments", () => {
     for (const commitment of ["on-demand", "3yr"] as const) {
       const input = {clusters: 140, provider: "aws", commitment} as const;
-      const {total, budget} = await budgetWith(input, {"price/price-level": spread(0.9, 1, 1.2)});
+      const {total, budget} = budgetWith(input, {"price/price-level": spread(0.9, 1, 1.2)});
       expect(Math.abs(budget / total - 1.2)).toBeLessThan(0.01);
     }
   });
 
-  test("is never below the planned total", async () => {
-    const {total, budget} = await budgetWith(
-      {clusters: 140, provider: "aws"},
-      {"price/price-level": spread(0.5, 0.6, 0.7)}
-    );
+  test("is never below the planned total", () => {
+    const {total, budget} = budgetWith({clusters: 140, provider: "aws"}, {"price/price-level": spread(0.5, 0.6, 0.7)});
     expect(budget).toBe(Math.round(total));
   });
 
   test("is undefined without prices", () => {
     expect(simulateP90Budget(forecastGrowth({clusters: 60}, catalog, TODAY))).toBeUndefined();
+  });
+});
+
+const approve = (input: ScenarioInput): ScenarioInput => ({
+  ...input,
+  ...approvePlan(forecastGrowth(input, getCatalog(input), TODAY))
+});
+const listParameters = (input: ScenarioInput) =>
+  listUncertainModelParameters(plan(input, getCatalog(input)), getCatalog(input), {});
+
+describe("prices that are already paid", () => {
+  const servers = {clusters: 100, provider: "vsphere", hosts: "new", server: ["16x64:2TB"], growthPercent: 0} as const;
+  const chassis = {"price/onprem/parts/chassis-usd": spread(3_000, 4_000, 9_000)};
+
+  test.each<[string, ScenarioInput, DistributionOverridesByParameterId]>([
+    ["approved servers", approve(servers), chassis],
+    ["listed servers", {...servers, ownHosts: {hosts: 4, cores: 16, memoryGiB: 64, diskTB: 2}}, chassis],
+    [
+      "existing hosts",
+      {clusters: 300, prices: {"onprem/support-rate": 0}},
+      {"price/onprem/server-usd": spread(30_000, 35_000, 70_000)}
+    ]
+  ])("add no margin for %s", (_, input, marks) => {
+    const {tco, budget} = budgetWith(input, marks);
+    expect(budget / tco).toBeCloseTo(1, 2);
+  });
+
+  test("leave a margin on the servers that are still to be bought", () => {
+    const {tco, budget} = budgetWith({...approve(servers), serverCount: ["6"]}, chassis);
+    expect(budget / (tco + 2 * 5_000)).toBeCloseTo(1, 2);
+  });
+
+  test("leave a margin for more servers if the load is higher", () => {
+    const {tco, budget} = budgetWith(approve(servers), {"input/clusters": spread(100, 100, 900)});
+    expect(budget - tco).toBeGreaterThan(7_000);
+  });
+
+  test.each(["aws", "gcp"] as const)("add no margin for an approved commitment on %s", (provider) => {
+    const input = approve({clusters: 140, provider, commitment: "3yr", growthPercent: 0});
+    const lines = plan(input, getCatalog(input)).cost?.lines ?? [];
+    const uncommitted = 36 * sum(lines, ({kind, month}) => (kind === "compute" ? 0 : month.plan));
+    const {tco, budget} = budgetWith(input, {"price/price-level": spread(0.9, 1, 1.5)});
+    expect(budget / (tco + 0.5 * uncommitted)).toBeCloseTo(1, 1.7);
+  });
+});
+
+test.each(["amortisation-months", "overcommit", "replication-factor", "fill-limit", "reserve-hosts"])(
+  "the %s policy is not simulated",
+  (name) => {
+    const policy = listParameters({}).find(({id}) => id === `price/onprem/${name}`) ?? expect.fail("It is not listed.");
+    expect(new Set(getThreePointEstimate(policy.spread)).size).toBe(1);
+  }
+);
+
+describe("a region that borrows its prices", () => {
+  const inRegions = (provider: "aws" | "gcp" | "oci", ...names: string[]): ScenarioInput => ({
+    clusters: 100,
+    provider,
+    layout: "regional",
+    regions: names.map((name) => ({name, share: 1 / names.length}))
+  });
+  const findSpread = (input: ScenarioInput) =>
+    listParameters(input).find(({id}) => id === "price/region-prices")?.spread;
+
+  test("has a budget that covers São Paulo's premium of 59%", () => {
+    const input = inRegions("gcp", "southamerica-east1");
+    const forecast = forecastGrowth(input, getCatalog(input), TODAY);
+    expect(simulateP90Budget(forecast)).toBeGreaterThan(1.59 * Number(forecast.money?.tco));
+  });
+
+  test("widens the prices by its share of the plan", () => {
+    expect(findSpread(inRegions("aws", "us-west-1"))).toMatchObject({low: 0.84, high: 1.26});
+    expect(findSpread(inRegions("aws", "us-east-1", "us-west-1"))).toMatchObject({
+      low: expect.closeTo(0.92),
+      high: expect.closeTo(1.13)
+    });
+  });
+
+  test("differs from a priced region, and from a cloud with one price list", () => {
+    expect(findSpread(inRegions("aws", "eu-west-1"))).toBeUndefined();
+    expect(findSpread(inRegions("oci", "sa-saopaulo-1"))).toBeUndefined();
   });
 });
