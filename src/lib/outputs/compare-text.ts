@@ -7,6 +7,7 @@ import {
   compareOutageImpact,
   formatTcoLabelForComparedPlans,
   type NamedPlanToCompare,
+  nameComparedNonCashCost,
   planComparisonMetrics
 } from "../analyses/compare/compare.js";
 import type {FailureScope} from "../analyses/failure/losses.js";
@@ -129,8 +130,8 @@ function costTotals(compared: readonly NamedPlanToCompare[], totals: readonly Bo
   const tco = fromForecast("tco");
   const payments = fromForecast("total");
   const depreciation = tco.map((amount, index) => amount - (payments[index] ?? 0));
-  const assets = compared.some(({money}) => money?.earlierPurchases) ? "what you have" : "existing hosts";
-  const tcoParts = [metric(`TCO: depreciation of ${assets}`, depreciation), metric("TCO: total payments", payments)];
+  const nonCash = nameComparedNonCashCost(compared);
+  const tcoParts = [metric(`TCO: ${nonCash}`, depreciation), metric("TCO: total payments", payments)];
   return [
     metric("Upfront (CapEx)", fromBom("upfront")),
     metric("Monthly (OpEx)", fromBom("monthly")),

@@ -10,7 +10,12 @@ import {
   type PlanComparisonMetricKey,
   planComparisonMetrics
 } from "../analyses/compare/compare.js";
-import {computeDepreciationInWholeUsd, type ForecastCostTotals, formatTcoLabel} from "../analyses/growth/money.js";
+import {
+  computeDepreciationInWholeUsd,
+  type ForecastCostTotals,
+  formatTcoLabel,
+  nameNonCashCost
+} from "../analyses/growth/money.js";
 import {type CsvCell, escapeMarkdown, formatCsv, formatPercent, formatUsd} from "../common/text/format.js";
 import {formatMessage} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
@@ -102,7 +107,8 @@ function describeTco(money: ForecastCostTotals | undefined, catalog: Catalog): s
   const params = {
     label: formatTcoLabel(money.months),
     tco: formatUsd(money.tco),
-    depreciation: computeDepreciationInWholeUsd(money)
+    depreciation: computeDepreciationInWholeUsd(money),
+    nonCash: nameNonCashCost(money)
   };
   return [formatMessage(catalog, "compared-tco", params)];
 }

@@ -3,11 +3,12 @@
 import {describeDesignVerdict} from "../analyses/designs/assessment/assess.js";
 import {describeBudgetCoverage} from "../analyses/designs/assessment/budget.js";
 import {formatMinutes, type RequirementMiss} from "../analyses/designs/assessment/requirements.js";
+import {describeUnpricedWan} from "../analyses/designs/assessment/wan.js";
 import type {Offer} from "../analyses/designs/offers/offer.js";
 import type {DesignReport} from "../analyses/designs/report.js";
 import type {RankedDesign} from "../analyses/designs/search.js";
 import {type Currency, convertDollarAmountsInText, formatUsdInCurrency} from "../common/text/currency.js";
-import {formatCsv, formatList, formatPercent, joinParagraphs, lowerFirst} from "../common/text/format.js";
+import {formatCsv, formatList, formatPercent, joinParagraphs, lowerFirst, upperFirst} from "../common/text/format.js";
 import {formatBulletList, formatTerminalTable, formatTitledSection, wrapText} from "../common/text/terminal.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
@@ -69,7 +70,8 @@ export function formatDesignReport(
   ];
 
   const notes = designs.map((design, index) => {
-    const sentences = [design.isCurrent && "This plan", design.details, convert(describeDesignVerdict(design))];
+    const wan = upperFirst(describeUnpricedWan(design.unpricedWanMbps, catalog));
+    const sentences = [design.isCurrent && "This plan", design.details, convert(describeDesignVerdict(design)), wan];
     const text = sentences.flatMap((sentence) => (sentence ? `${sentence.replace(/\.$/, "")}.` : []));
     return wrapText([...text, formatFlagsForText(design.changes, given)].join(" ").trim(), `${index + 1}. `);
   });

@@ -7,7 +7,7 @@ import {listPrerequisites} from "../analyses/bom/prerequisites.js";
 import {describeVmManagerSize, listUnpricedRegionalVmManagers} from "../analyses/bom/vm-managers.js";
 import {describeTierPrice} from "../analyses/designs/offers/components.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
-import {buildCostSummaryRows, nameDepreciatedAssets} from "../analyses/growth/money.js";
+import {buildCostSummaryRows, nameNonCashCost} from "../analyses/growth/money.js";
 import {formatScheduleRegion, isVmOnServer} from "../analyses/growth/orders/item.js";
 import {buildOrderSchedule} from "../analyses/growth/orders/table.js";
 import {roundToNearestCent} from "../analyses/growth/prepayments.js";
@@ -241,8 +241,7 @@ function buildNoteRows(
       note("reserve-now", reserve)
     );
   if (tco) rows.push(note("in-all", {name: tco.name, usd: tco.usd, notes: tco.notes.join(" ")}));
-  if (money?.depreciation)
-    rows.push(note("payments", {usd: Math.round(money.total), assets: nameDepreciatedAssets(money)}));
+  if (money?.depreciation) rows.push(note("payments", {usd: Math.round(money.total), nonCash: nameNonCashCost(money)}));
   const licenses = cost && describeWorkloadLicenses({cost}, USD);
   if (licenses) rows.push(note("workload-licenses", {licenses}));
   return rows;

@@ -1,5 +1,6 @@
 // Compares several plans metric by metric: their totals, node roles, BOM lines and worst failures.
 
+import {sum} from "d3-array";
 import {createExactLowPlanHigh, type LowPlanHigh} from "../../common/engine/estimates.js";
 import {formatNumber, formatPercent, formatUsd} from "../../common/text/format.js";
 import {formatTruncatedList} from "../../common/text/message-template.js";
@@ -22,7 +23,12 @@ import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
 import {failureScopes} from "../failure/losses.js";
 import {type FailureAnalysisRow, findWorstFailure, getRecoveryMinutes} from "../failure/messages.js";
 import type {ExportedGrowthForecast} from "../growth/exported-forecast.js";
-import {computeDepreciationInWholeUsd, type ForecastCostTotals, formatTcoLabel} from "../growth/money.js";
+import {
+  computeDepreciationInWholeUsd,
+  type ForecastCostTotals,
+  formatTcoLabel,
+  nameNonCashCost
+} from "../growth/money.js";
 
 /** A named plan to compare, with its forecast if it has one. */
 export interface NamedPlanToCompare {
@@ -255,6 +261,12 @@ export function formatTcoLabelForComparedPlans(compared: readonly Pick<NamedPlan
   return horizons.every((months) => months === first) ? formatTcoLabel(first) : `TCO (${horizons.join(" / ")} months)`;
 }
 
+/** Names the part of several plans' TCOs that is not paid. */
+export function nameComparedNonCashCost(compared: readonly Pick<NamedPlanToCompare, "money">[]): string {
+  const sumUsd = (key: "depreciation" | "earlierPurchases") => sum(compared, ({money}) => money?.[key]);
+  return nameNonCashCost({depreciation: sumUsd("depreciation"), earlierPurchases: sumUsd("earlierPurchases")});
+}
+
 /**
  * Returns the row heading for a metric, such as "Disk (GB)". Cost headings have no unit, because their values show "$".
  */
@@ -263,6 +275,7 @@ export function formatComparisonMetricLabel(
   compared: readonly Pick<NamedPlanToCompare, "money">[]
 ): string {
   if (figure === "usdTco") return formatTcoLabelForComparedPlans(compared);
+  if (figure === "usdDepreciation") return `TCO: ${nameComparedNonCashCost(compared)}`;
   const {label, unit} = planComparisonMetrics[figure];
   return unit && !isUsd(figure) ? `${label} (${unit})` : label;
 }

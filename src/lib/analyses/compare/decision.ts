@@ -12,7 +12,7 @@ import {findFailover, type LayoutComparison} from "../designs/comparison.js";
 import type {Offer} from "../designs/offers/offer.js";
 import {buildActionPlan} from "../growth/actions.js";
 import type {GrowthForecast} from "../growth/forecast.js";
-import {computeDepreciationInWholeUsd} from "../growth/money.js";
+import {computeDepreciationInWholeUsd, nameNonCashCost} from "../growth/money.js";
 
 /** States what the memo's readers are asked to approve: the design and its hardware, or only what is added to theirs. */
 export function describeRequestedDecision(forecast: GrowthForecast, lacksFailover: boolean): string {
@@ -38,6 +38,7 @@ export function describeRequestedDecision(forecast: GrowthForecast, lacksFailove
       amount: formatUsd(money.tco),
       label: formatTcoLabel(money.months),
       until: formatForecastDate(money.until),
+      nonCash: nameNonCashCost(money),
       payments: money.depreciation >= 1 && formatUsd(Math.round(money.tco) - computeDepreciationInWholeUsd(money))
     })
   });

@@ -143,6 +143,7 @@ function costRows(
   const monthly = totals.map((optionTotals) => optionTotals.monthly);
   const lastMonth = options.map(({money}) => convert(money?.lastMonth));
   const depreciation = options.map(({money}) => convert(money && computeDepreciationInWholeUsd(money)));
+  const nonCash = options.some(({money}) => money?.earlierPurchases) ? "Remaining value" : "Depreciation";
   const hasAddedPurchase = options.some(({plan, money}) => findExtraHostPurchase(plan, money));
   const [end, ...otherEnds] = new Set(options.map(({money}) => money?.until));
   const lastMonthName =
@@ -164,7 +165,7 @@ function costRows(
       formatTcoLabelForComparedPlans(options),
       options.map(({money}) => convert(money?.tco))
     ),
-    ...(depreciation.some(Boolean) ? [asDetail(row("Depreciation in the TCO", depreciation))] : []),
+    ...(depreciation.some(Boolean) ? [asDetail(row(`${nonCash} in the TCO`, depreciation))] : []),
     ...(lastMonth.join() !== monthly.join() ? [asDetail(row(lastMonthName, lastMonth))] : [])
   ];
 }

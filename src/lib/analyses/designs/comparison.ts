@@ -14,6 +14,7 @@ import type {MonthlyFleetSize} from "../../model/fleet/projection.js";
 import {type LargestFailures, summarizeLargestFailures} from "../failure/largest.js";
 import type {DesignAssessment} from "./assessment/assess.js";
 import {survivedFailureLabels} from "./assessment/survival.js";
+import {describeUnpricedWan} from "./assessment/wan.js";
 import {describeLayout} from "./candidates/describe.js";
 import {type Layout, listLayouts, listOtherSizing, toLayout} from "./candidates/named.js";
 import type {Fleet} from "./candidates/settings.js";
@@ -139,6 +140,7 @@ function priceLayout(layout: Layout, {input, scenario, catalog, today, planToday
     ...design.misses.map(({summary}) => summary),
     design.drawback,
     design.tradeOff,
+    upperFirst(describeUnpricedWan(design.unpricedWanMbps, catalog)),
     moves && !lowerFirst(design.tradeOff).includes(moves) && upperFirst(moves)
   ];
 

@@ -3,6 +3,7 @@
 import {sum} from "d3-array";
 import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
 import type {Currency} from "../../common/text/currency.js";
+import {upperFirst} from "../../common/text/format.js";
 import {getPrepaidTermMonths, roundPreservingTotal} from "../../model/cost/cost.js";
 import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
 import {groupByYear} from "./fiscal-year.js";
@@ -11,7 +12,7 @@ import {
   computeDepreciationInWholeUsd,
   type ForecastCostTotals,
   findExtraHostPurchase,
-  nameDepreciatedAssets,
+  nameNonCashCost,
   OWED_LABEL,
   roundOwedAfterward
 } from "./money.js";
@@ -29,13 +30,13 @@ export const tcoComponentLabels: Readonly<Record<TcoComponentId, string>> = {
   upfront: "Upfront (CapEx)",
   later: "Later purchases and prepayments",
   recurring: "Recurring payments (OpEx)",
-  depreciation: "Depreciation of what you have",
+  depreciation: "Depreciation or remaining value",
   owed: OWED_LABEL
 };
 
-/** Names a part of one forecast's TCO. Unlike `tcoComponentLabels`, it says what is depreciated. */
+/** Names a part of one forecast's TCO. Unlike `tcoComponentLabels`, it says which of the two applies. */
 export const nameTcoComponent = (part: TcoComponentId, money: ForecastCostTotals): string =>
-  part === "depreciation" ? `Depreciation of ${nameDepreciatedAssets(money)}` : tcoComponentLabels[part];
+  part === "depreciation" ? upperFirst(nameNonCashCost(money)) : tcoComponentLabels[part];
 
 /** The cost of one fiscal year in USD, split into the parts of the TCO. */
 export interface FiscalYearCost extends Readonly<Record<TcoComponentId, number>> {

@@ -26,6 +26,8 @@ export interface MonthlyCost {
   readonly depreciation: number;
   /** The part of the recurring payment that is billed by use: object storage, traffic and managed metrics. */
   readonly metered: number;
+  /** The part of `metered` that is for data transfer. */
+  readonly transfer: number;
   /** The cumulative cost in USD of all earlier months, or `undefined` without prices. */
   readonly spent: LowPlanHigh | undefined;
   readonly paid: MonthlyPayments | undefined;

@@ -189,10 +189,14 @@ export function roundOwedAfterward(money: ForecastCostTotals): number {
   return Math.round(money.tco) - Math.round(money.total) - computeDepreciationInWholeUsd(money);
 }
 
-/** Names what the TCO's depreciation is for, such as "existing hosts". */
-export function nameDepreciatedAssets({depreciation, earlierPurchases = 0}: ForecastCostTotals): string {
-  if (!earlierPurchases) return "existing hosts";
-  return depreciation - earlierPurchases < 1 ? "earlier purchases" : "existing hosts and earlier purchases";
+/** Names the part of the TCO that is not paid, such as "depreciation of existing hosts". */
+export function nameNonCashCost({
+  depreciation,
+  earlierPurchases = 0
+}: Pick<ForecastCostTotals, "depreciation" | "earlierPurchases">): string {
+  if (!earlierPurchases) return "depreciation of existing hosts";
+  const remaining = "remaining value of earlier purchases";
+  return depreciation - earlierPurchases < 1 ? remaining : `host depreciation and ${remaining}`;
 }
 
 /**
@@ -223,7 +227,7 @@ export function buildCostSummaryRows(
 
   const included = formatMessage(catalog, "money/total-includes", {
     depreciation: computeDepreciationInWholeUsd(money),
-    assets: nameDepreciatedAssets(money),
+    nonCash: nameNonCashCost(money),
     owed: roundOwedAfterward(money),
     laterHardware: money.isOnHosts && later,
     laterTerms: !money.isOnHosts && later
@@ -322,7 +326,7 @@ export function buildCashFlow(
     years: paid.slice(0, -1),
     totals: [
       ...paid.slice(-1),
-      ...(depreciation ? [totalRow(`Depreciation of ${nameDepreciatedAssets(money)}`, depreciation)] : []),
+      ...(depreciation ? [totalRow(upperFirst(nameNonCashCost(money)), depreciation)] : []),
       ...(money.owedAfterward ? [totalRow(OWED_LABEL, roundOwedAfterward(money))] : []),
       totalRow(formatTcoLabel(money.months), Math.round(money.tco))
     ]

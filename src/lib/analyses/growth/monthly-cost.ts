@@ -34,7 +34,8 @@ export function priceMonths(
 
   return months.map(({fleet, period: {plan}}, index) => {
     const planned = plan.cost;
-    if (!planned) return {cost: undefined, idle: 0, depreciation: 0, metered: 0, spent: undefined, paid: undefined};
+    if (!planned)
+      return {cost: undefined, idle: 0, depreciation: 0, metered: 0, transfer: 0, spent: undefined, paid: undefined};
 
     // The period's plan prices the usage of its largest fleet and a full bucket. The month pays for its share.
     const storedTB = sumRetainedTB(fullTB.slice(0, index + 1), 0, fill);
@@ -45,6 +46,7 @@ export function priceMonths(
     const metered = buildLowPlanHigh((bound) =>
       roundToNearestCent(sum(lines, (line) => getShare(line) * line.month[bound]))
     );
+    const transfer = roundToNearestCent(getUsageShare(fleet, plan.scenario) * sumTransferUsd(planned.lines));
 
     const {idle, beyondPlan, rounding, share} = prepayments[index] as MonthlyServerAndCommitmentCost;
     const cost = buildLowPlanHigh((bound) =>
@@ -59,9 +61,12 @@ export function priceMonths(
     const byMonth = exactCostSumFormula.apply(cost.plan, -share, -sumHostDepreciation(planned));
     const paid = {...sumPrepayments(ordersByMonth.get(index) ?? []), byMonth};
     const depreciation = getDepreciation(plan) + ownedUsd / Math.max(1, months.length - 1);
-    return {cost, idle, depreciation, metered: metered.plan, spent, paid};
+    return {cost, idle, depreciation, metered: metered.plan, transfer, spent, paid};
   });
 }
+
+export const sumTransferUsd = (lines: readonly CostLineItem[]): number =>
+  sum(lines, ({kind, month}) => (kind === "transfer" ? month.plan : 0));
 
 /** Returns whether a cost is billed by use. */
 export const isMetered = ({kind}: CostLineItem): boolean =>

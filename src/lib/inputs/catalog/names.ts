@@ -165,6 +165,7 @@ export type MessageId =
   | "design/standby"
   | "design/trade-off"
   | "design/unpriced"
+  | "design/wan"
   | "differs/capiVersion"
   | "differs/clusters"
   | "differs/figure"

@@ -47,6 +47,7 @@ import {
 } from "./requirements.js";
 import {type CostParts, splitTco} from "./tco-parts.js";
 import {describeTradeOff, isAutomatic} from "./trade-offs.js";
+import {findUnpricedWanMbps} from "./wan.js";
 
 /** What a scenario costs over its forecast, how resilient it is today, and which requirements it misses. */
 export interface DesignAssessment {
@@ -96,6 +97,8 @@ export interface DesignAssessment {
   readonly drawback: string;
   /** What the design gives up compared with the automatic plan, such as "Manages eu remotely", or "". */
   readonly tradeOff: string;
+  /** The average Mbit/s of the busiest WAN link from a remotely managed region, if the TCO omits its cost, or 0. */
+  readonly unpricedWanMbps: number;
 }
 
 /** Says why a design is not recommended, in a few words. Returns "" for a design that qualifies. */
@@ -170,7 +173,8 @@ export function assessForecast(forecast: GrowthForecast): DesignAssessment {
     misses,
     fault,
     drawback: fault ? "" : findDrawback(months, catalog),
-    tradeOff: describeTradeOff(months, movesMore(movedClusters, forecast) ? movedClusters : 0, catalog)
+    tradeOff: describeTradeOff(months, movesMore(movedClusters, forecast) ? movedClusters : 0, catalog),
+    unpricedWanMbps: findUnpricedWanMbps(plan, catalog)
   };
 }
 

@@ -18,6 +18,7 @@ import {canPeerNetworks} from "../../../notices/cost-notices.js";
 import {proposeHigherPodLimit} from "../../../notices/pod-limit.js";
 import {assessDesign, type DesignAssessment} from "../assessment/assess.js";
 import {formatMinutes} from "../assessment/requirements.js";
+import {describeUnpricedWan} from "../assessment/wan.js";
 import {applyChanges, type Fleet, hasChosenPools} from "../candidates/settings.js";
 import {isUsable, type RankedDesign} from "../search.js";
 import {mapInSteps, runPart, type Steps} from "../steps.js";
@@ -85,7 +86,7 @@ export function* findWaysToSave(fleet: Fleet, designs: readonly RankedDesign[] =
   const usable = sort(designs.filter(isUsable), ({tco}) => Math.round(tco));
   const cheapest = new Set([usable.find(({tradeOff}) => !tradeOff), usable[0]]);
   const design = [...cheapest].flatMap((other) =>
-    !other || other.isCurrent ? [] : toSaving(describeDesignOption(other, current))
+    !other || other.isCurrent ? [] : toSaving(describeDesignOption(other, current, catalog))
   );
   const savings = sort([...design, ...priced.flat()], (saving) => saving.design.tco);
 
@@ -149,13 +150,14 @@ function* fitBudget(
   return null;
 }
 
-function describeDesignOption(design: RankedDesign, current: DesignAssessment): SavingOption {
+function describeDesignOption(design: RankedDesign, current: DesignAssessment, catalog: Catalog): SavingOption {
   const isSlower = Math.round(design.recoveryMinutes) > Math.round(current.recoveryMinutes);
   const isSameName = design.name === current.name && design.details !== "";
   const params = {
     name: !isSameName && design.name,
     details: isSameName ? design.details : lowerFirst(design.details),
     tradeOff: design.tradeOff !== current.tradeOff && lowerFirst(design.tradeOff),
+    wan: design.unpricedWanMbps > current.unpricedWanMbps && describeUnpricedWan(design.unpricedWanMbps, catalog),
     recovery: isSlower && formatMinutes(design.recoveryMinutes),
     currentRecovery: formatMinutes(current.recoveryMinutes),
     share: design.blastRadius > current.blastRadius && formatPercent(design.blastRadius),

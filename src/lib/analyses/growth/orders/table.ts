@@ -10,7 +10,7 @@ import type {Plan} from "../../../model/plan/plan.js";
 import {computeExistingHostDepreciation} from "../depreciation.js";
 import {getFiscalPeriod} from "../fiscal-year.js";
 import type {GrowthForecast} from "../forecast.js";
-import {isMetered} from "../monthly-cost.js";
+import {isMetered, sumTransferUsd} from "../monthly-cost.js";
 import {describePaymentPeriod} from "../payments.js";
 import {listExtraHostsToBuy, listServersAndCloudCommitments, roundToNearestCent} from "../prepayments.js";
 import {
@@ -20,8 +20,7 @@ import {
   isVmOnServer,
   type OrderItem,
   type Product,
-  roundQuantity,
-  type UndatedItem
+  roundQuantity
 } from "./item.js";
 import {addDates, listHoldings} from "./ledger.js";
 import {listLicenseHoldings} from "./licenses.js";
@@ -36,6 +35,8 @@ export interface OrderColumn {
   /** The recurring payment, including `metered`. For a period, it is the average. */
   readonly monthly: number;
   readonly metered: number;
+  /** The part of `metered` that is for data transfer. */
+  readonly transfer: number;
   readonly depreciation: number;
 }
 
@@ -92,6 +93,7 @@ function describeOpening({current, installed}: Ledger): OrderTable["opening"] {
     clusters: current.scenario.clusters,
     monthly: planned?.cost?.eachMonth.plan ?? 0,
     metered: sum(planned?.cost?.lines.filter(isMetered) ?? [], ({month}) => month.plan),
+    transfer: sumTransferUsd(planned?.cost?.lines ?? []),
     depreciation: planned ? computeExistingHostDepreciation(planned) : 0
   };
 }
@@ -114,6 +116,7 @@ function describePeriod(period: Period, ledger: Ledger): PeriodColumn {
     upfront,
     monthly,
     metered: mean(months, ({metered}) => metered) ?? 0,
+    transfer: mean(months, ({transfer}) => transfer) ?? 0,
     depreciation,
     cost: upfront + months.length * (monthly + depreciation)
   };
@@ -209,32 +212,34 @@ function listRequiredToday({current, catalog}: GrowthForecast): Holding[] {
 }
 
 /**
- * Returns the order schedule, starting with what is approved but not delivered. Each period ends with a row for the
- * recurring costs that belong to no item, so that the monthly amounts add up to those of the table.
+ * Returns the order schedule, starting with what is approved but not delivered. Each period ends with rows for data
+ * transfer and for the recurring costs that belong to no item, so that the monthly amounts add up to those of the table.
  */
 export function buildOrderSchedule(ledger: Ledger): OrderItem[] {
   const opening = describeOpening(ledger);
   let listedUsd = opening.isOwned ? opening.monthly : 0;
+  let listedTransferUsd = opening.isOwned ? opening.transfer : 0;
 
   const planned = ledger.periods.flatMap((period) => {
-    const items = listItems(period, ledger);
-    listedUsd += sum(items, (item) => item.monthly);
-    const monthly = roundToNearestCent(describePeriod(period, ledger).monthly - listedUsd);
-    if (!Math.round(monthly)) return items;
-
-    listedUsd += monthly;
-    const rest: UndatedItem = {
-      kind: "recurring",
-      name: "Other monthly costs",
-      specification: "Metered usage, licenses and running costs not listed above",
-      region: "",
-      unit: "",
-      quantity: 1,
-      total: undefined,
-      upfront: 0,
-      monthly
+    const {monthly, transfer} = describePeriod(period, ledger);
+    const listRecurring = (name: string, specification: string, usd: number): OrderItem[] => {
+      const product = {kind: "recurring", name, specification, region: "", unit: ""} as const;
+      const item = {...product, quantity: 1, total: undefined, upfront: 0, monthly: roundToNearestCent(usd)};
+      return Math.round(item.monthly) ? [addDates(item, period.start, ledger.growth)] : [];
     };
-    return sort([...items, addDates(rest, period.start, ledger.growth)], ({month}) => month);
+
+    const traffic = listRecurring("Data transfer", "Traffic, billed by use", transfer - listedTransferUsd);
+    const items = [...listItems(period, ledger), ...traffic];
+    listedTransferUsd += sum(traffic, (item) => item.monthly);
+    listedUsd += sum(items, (item) => item.monthly);
+
+    const rest = listRecurring(
+      "Other monthly costs",
+      "Metered storage, licenses and running costs not listed above",
+      monthly - listedUsd
+    );
+    listedUsd += sum(rest, (item) => item.monthly);
+    return sort([...items, ...rest], ({month}) => month);
   });
   return [...listPendingItems(ledger), ...planned];
 }

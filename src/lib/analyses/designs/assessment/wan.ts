@@ -1,0 +1,32 @@
+// Finds the WAN bandwidth that a layout needs but does not pay for, because it manages on-premises regions remotely.
+
+import {max} from "d3-array";
+import {formatMessage} from "../../../inputs/catalog/messages.js";
+import {getProviderPriceBookId} from "../../../inputs/catalog/price-books.js";
+import type {Catalog} from "../../../inputs/catalog/tables.js";
+import {getRegionProvider} from "../../../inputs/scenario/region-providers.js";
+import {listRegionsAcrossEnvironments} from "../../../model/placement/placement.js";
+import type {Plan} from "../../../model/plan/plan.js";
+import {listNetworkRows} from "../../bom/network.js";
+
+/** Less than this does not change which link a data center needs. */
+const MIN_REPORTED_MBPS = 10;
+
+/** Returns the average Mbit/s of the busiest link from an on-premises region to its management cluster, or 0. */
+export function findUnpricedWanMbps(plan: Plan, catalog: Catalog): number {
+  const remote = listRegionsAcrossEnvironments(plan.management).filter(
+    ({name, managedFrom}) =>
+      name !== managedFrom && getProviderPriceBookId(getRegionProvider(name, plan.scenario)) === "onprem"
+  );
+  if (!remote.length) return 0;
+
+  const links = listNetworkRows(plan, catalog).filter(
+    ({kind, from, to}) =>
+      kind === "regions" && remote.some(({name, managedFrom}) => name === from && managedFrom === to)
+  );
+  return Math.round(max(links, ({averageMbps}) => averageMbps) ?? 0);
+}
+
+/** Returns a phrase such as "needs 210 Mbit/s per WAN link (not priced)", or "" if the traffic is negligible. */
+export const describeUnpricedWan = (mbps: number, catalog: Catalog): string =>
+  mbps < MIN_REPORTED_MBPS ? "" : formatMessage(catalog, "design/wan", {mbps});
