@@ -89,7 +89,12 @@ describe("the control plane", () => {
     ["vCPU per etcd member", 2],
     ["Control plane with etcd: vCPU per node (calculated)", Math.round(apiCores / 0.7 / (3 - 1) + 2)],
     // The smallest standard VM.
-    ["Control plane with etcd: vCPU per node", 4]
+    ["Control plane with etcd: vCPU per node", 4],
+    ["Control plane with etcd: memory per node", 16]
+  ]);
+
+  testFigures({...fleet, etcdNodes: "own"}, [
+    ["Control plane: vCPU per node (calculated)", Math.ceil(apiCores / 0.7 / (3 - 1))]
   ]);
 });
 
@@ -165,8 +170,8 @@ describe("the nodes of a pool", () => {
 
   // A node of 8 vCPU and 32 GiB has 7 vCPU and 28 GiB for pods. Requests are divided by 0.8 for 20% headroom.
   test.each([
-    ["40 vCPU that move: 50 / 7 = 7.1, plus a spare", [pods("summed", 40, 1)], 9],
-    ["100 GiB that move: 125 / 28 = 4.5, plus a spare", [pods("summed", 1, 100)], 6],
+    ["40 vCPU that move: 50 / 7 = 7.1, plus a spare", [pods("summed", 30, 1), pods("summed", 10, 1)], 9],
+    ["100 GiB that move: 125 / 28 = 4.5, plus a spare", [pods("summed", 1, 60), pods("summed", 1, 40)], 6],
     ["40 vCPU that stay: 50 / 7 = 7.1", [pods("sharded", 40, 1)], 8],
     ["100 GiB that stay: 125 / 28 = 4.5", [pods("sharded", 1, 100)], 5],
     [
@@ -182,7 +187,8 @@ describe("the nodes of a pool", () => {
   });
 
   test("have slots for 400 pods: 500 with headroom / (110 − 2 network pods) = 4.6, plus a spare", () => {
-    const slots = countPodSlots([{...pods("summed", 1, 1), podCount: 400}], false, 110, 400, context);
+    const groups = [300, 100].map((podCount) => ({...pods("summed", 1, 1), podCount}));
+    const slots = countPodSlots(groups, false, 110, 400, context);
     expect(slots?.requiredNodes).toBe(6);
   });
 });
