@@ -12,6 +12,7 @@ import {
 } from "../../lib/analyses/workload/workload.js";
 import {splitSentences} from "../../lib/common/text/format.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {getTodaysPlan} from "../../lib/model/plan/bom-plan.js";
 import {registerDisplayedPlan} from "../explain.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import type {WorkloadClusterFormValue} from "./form.js";
@@ -24,10 +25,12 @@ export interface WorkloadClusterSizingReport extends WorkloadClusterSizing {
 }
 
 export function buildWorkloadClusterSizingReport(
-  {input, plan, catalog}: PlanRenderContext,
+  live: PlanRenderContext,
   selection: WorkloadClusterFormValue,
   reference: WorkloadClusterDataTables["reference"]
 ): WorkloadClusterSizingReport {
+  const {input, catalog} = live;
+  const plan = getTodaysPlan(live.plan);
   const tables = {catalog, reference};
   const settings = withProfileNodeCount(
     selection.settings,

@@ -11,6 +11,7 @@ import {
   type ModelValue,
   toNumberFromOneSample
 } from "../../common/engine/value.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
 import {isQuorumPool} from "../../inputs/scenario/pool-choices.js";
 import type {BomComponentRole} from "../../inputs/tiers/registry.js";
 import {
@@ -32,6 +33,7 @@ import {
   matchClusters,
   type NodePool
 } from "../design/design.js";
+import {isKeptService} from "../evaluation/guide-tier.js";
 import {compareWithService, isPoolOverloaded, measurePools, type PoolUsage} from "../evaluation/pool-usage.js";
 import {NO_CHOICES} from "../nodes/cluster-choices.js";
 import {findDedicatedTiers} from "../nodes/dedicated-nodes.js";
@@ -39,11 +41,12 @@ import {getNodeCatalog, holds} from "../nodes/node-catalog.js";
 import {sizeNodeGroupsForEstimatedLoad} from "../nodes/node-groups.js";
 import {computeRequiredDisk} from "../nodes/required-size.js";
 import type {NamedSubfleet} from "./cluster-count.js";
+import {restoreFormulas} from "./draft-formulas.js";
 import {enlargeOwnedPools} from "./owned-pools.js";
 
 /** Gives a subfleet's management clusters the node pools of their deployed counterparts, enlarged where necessary. */
 export function carryOverClusters(subfleet: NamedSubfleet, constraints: DesignConstraints): NamedSubfleet {
-  const {deployed, enlargesChosenPools} = constraints;
+  const {deployed, tracedDraft, enlargesChosenPools} = constraints;
   if (!deployed && !enlargesChosenPools) return subfleet;
 
   const counterparts = matchClusters(
@@ -59,9 +62,15 @@ export function carryOverClusters(subfleet: NamedSubfleet, constraints: DesignCo
   const sized = subfleet.sized.map((cluster, index) => {
     const pools = counterparts[index]?.pools;
     const automatic = enlargesChosenPools ? cluster.enlargedRows : cluster.rows;
-    return pools || automatic !== cluster.rows
-      ? {...cluster, rows: carry(pools, cluster.clusterDemand, automatic)}
-      : cluster;
+    if (!pools && automatic === cluster.rows) return cluster;
+
+    const rows = carry(pools, cluster.clusterDemand, automatic);
+    if (!tracedDraft) return {...cluster, rows};
+
+    const draft = tracedDraft.filter(({managementCluster}) => managementCluster === counterparts[index]?.id);
+    const restore = (pool: NodePool) =>
+      restoreFormulas(pool, findPool(automatic(), pool.role), findPool(draft, pool.role));
+    return {...cluster, rows: lazy(() => rows().map(restore))};
   });
   return {...subfleet, sized};
 }
@@ -128,10 +137,11 @@ function keepIfEnlarged<Pool extends NodePool>(pool: Pool, deployed: Pool | unde
 export function carryOverGlobalTier(
   sized: readonly TraceableBomLine[],
   required: readonly TraceableBomLine[],
-  {deployed, keeps, downsizes}: DesignConstraints
+  {deployed, keeps, downsizes, tracedDraft}: DesignConstraints,
+  scenario: Scenario
 ): readonly TraceableBomLine[] {
   if (!deployed) return sized;
-  return sized.flatMap((pool, index): TraceableBomLine | [] => {
+  const pools = sized.flatMap((pool, index): TraceableBomLine | [] => {
     const current = deployed.globalTier.find(({id}) => id === pool.id);
     if (pool.objectTB) return pool;
     if (!current) return keeps === "all" ? [] : pool;
@@ -144,7 +154,8 @@ export function carryOverGlobalTier(
       ...(writeMBps !== undefined && {writeMBps}),
       latencyMs
     };
-    if (keeps === "all") return isNumberEvaluatorActive() ? old : citeDeployedPool(old);
+    if (keeps === "all" || (!downsizes && isKeptService(pool, scenario)))
+      return isNumberEvaluatorActive() ? old : citeDeployedPool(old);
 
     if (isNewlyChosen(pool, old)) return pool;
 
@@ -159,6 +170,12 @@ export function carryOverGlobalTier(
       : keepPool(old, pool, usages);
     return keeps ? keepIfEnlarged(next, old) : next;
   });
+
+  const findSame = ({id}: TraceableBomLine, others: readonly TraceableBomLine[]) =>
+    others.find((other) => other.id === id);
+  return tracedDraft
+    ? pools.map((pool) => restoreFormulas(pool, findSame(pool, sized), findSame(pool, tracedDraft)))
+    : pools;
 }
 
 const planned = (range: LowPlanHigh<ModelValue>): number => toNumberFromOneSample(range.plan);

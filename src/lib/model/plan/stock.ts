@@ -6,6 +6,7 @@ import {findChosenServerCount} from "../../inputs/scenario/server-spec.js";
 import {getNodeOrInstanceCount} from "../base/bill.js";
 import {type Design, getNodeSize, isOwnedPool, listClusters, type NodePool} from "../design/design.js";
 import {findServerModel, type RegionHosts} from "../design/hosts.js";
+import {keepsGuideHardware} from "../evaluation/guide-tier.js";
 import type {HostUtilization} from "../evaluation/host-usage.js";
 import {hasOwnedPools, listOwnedHosts, planInstalledNodes} from "./existing-design.js";
 import {listShortages, type Stock} from "./periods.js";
@@ -24,7 +25,7 @@ export function findStock(current: Plan): Stock {
     ...(hosts.length ? [checkHosts(hosts)] : [])
   ];
   const isShort = !owned.every((check) => check(current));
-  const checks = [...(isShort ? [] : owned), ...checkChoices(current)];
+  const checks = [...(isShort ? [] : owned), ...checkChoices(current), ...(installed ? [] : checkGuide(current))];
 
   return {
     hosts,
@@ -115,4 +116,14 @@ function checkChoices({design, scenario}: Plan): Check[] {
   ];
   const chosen = listChosen(design);
   return chosen.length ? [(planned) => listChosen(planned.design).every((choice) => chosen.includes(choice))] : [];
+}
+
+/** The guide's tiers already leave room, so its hardware lasts until the load outgrows it or the fleet leaves the tier. */
+function checkGuide({scenario, design, tier}: Plan): Check[] {
+  if (!keepsGuideHardware(scenario)) return [];
+  const nodes = listNodes(design);
+  return [
+    (planned) =>
+      planned.tier.id === tier.id && (planned.constraints.downsizes || isSameData(listNodes(planned.design), nodes))
+  ];
 }
