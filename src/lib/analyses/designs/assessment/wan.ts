@@ -27,6 +27,6 @@ export function findUnpricedWanMbps(plan: Plan, catalog: Catalog): number {
   return Math.round(max(links, ({averageMbps}) => averageMbps) ?? 0);
 }
 
-/** Returns a phrase such as "needs 210 Mbit/s per WAN link (not priced)", or "" if the traffic is negligible. */
+/** Returns a phrase such as "averages 210 Mbit/s on its busiest WAN link (not priced)", or "" if it is little. */
 export const describeUnpricedWan = (mbps: number, catalog: Catalog): string =>
   mbps < MIN_REPORTED_MBPS ? "" : formatMessage(catalog, "design/wan", {mbps});
