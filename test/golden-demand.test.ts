@@ -176,7 +176,8 @@ describe("calculated sizing, compared with other sizing tools,", () => {
     const bytes = catalog.constants.find(({id}) => id === "bytes-per-sample");
     expect([bytes?.low, bytes?.high]).toEqual(peer("prometheus-disk").expected.bytesPerSample);
     const {series, prometheusDiskGB} = plan({}, catalog).demand.fleet;
-    expectClose(prometheusDiskGB.high, (15 * 86_400 * (series.high / 30) * 2) / 1e9);
+    // Prometheus's formula covers only blocks. The volume also holds three hours of WAL and head chunks.
+    expectClose(prometheusDiskGB.high, ((15 * 86_400 * 2 + 3 * 3_600 * (4.6 + 2)) * (series.high / 30)) / 1e9);
   });
 
   test("reproduces the VictoriaMetrics disk example with two replicas and free space", () => {
