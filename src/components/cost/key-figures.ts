@@ -3,7 +3,7 @@
 
 import type {BomCostColumnKey} from "../../lib/analyses/bom/bom.js";
 import {sumBomLines} from "../../lib/analyses/bom/groups.js";
-import {computeDepreciationInWholeUsd} from "../../lib/analyses/growth/money.js";
+import {abbreviateNonCashCost, computeDepreciationInWholeUsd} from "../../lib/analyses/growth/money.js";
 import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatCount, formatList, formatNumber, upperFirst} from "../../lib/common/text/format.js";
 import {getHostingPriceBookId} from "../../lib/inputs/scenario/region-providers.js";
@@ -123,7 +123,7 @@ function tcoFigure({live, baseline, forecast, baselineForecast}: CostPagePlansAn
     formatTcoLabel(money.months),
     [value, change],
     growth || `Through ${until}, with no growth`,
-    depreciation > 0 && `Includes ${formatUsdInCurrency(depreciation, currency)} in depreciation`,
+    depreciation > 0 && `Includes ${formatUsdInCurrency(depreciation, currency)} in ${abbreviateNonCashCost(money)}`,
     renderLicenseNote(live.plan)
   );
 }

@@ -127,7 +127,7 @@ function describeAssumptions({plan: {scenario}, currency, value}: ProviderCompar
     });
   const notes = [
     "All rows assume this plan's fleet and growth, and exclude the cost of migrating. On-premises costs include hardware, but not its networking.",
-    !isHybridFleet(scenario) && "Traffic is priced as if the whole fleet moved with the management plane.",
+    !isHybridFleet(scenario) && "Workload clusters stay where they are. The link to the cloud is not priced.",
     scenario.discountPercent > 0 && `Your ${formatNumber(scenario.discountPercent)}% discount applies to every cloud.`,
     ...residuals,
     value.some(({unpriced}) => unpriced) && "An amount that ends in + is a minimum, because some items are not priced."

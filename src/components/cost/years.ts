@@ -10,6 +10,7 @@ import {
   tcoComponentIds,
   type YearlyCostsByTcoComponent
 } from "../../lib/analyses/growth/annual-cost.js";
+import {nameNonCashCost} from "../../lib/analyses/growth/money.js";
 import {type Currency, formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatNumber} from "../../lib/common/text/format.js";
 import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
@@ -87,7 +88,7 @@ function describeForecast(
   const notes = [
     money.lastMonth !== money.eachMonth &&
       `Monthly OpEx reaches ${formatUsdInCurrency(money.lastMonth, currency)} in ${until}.`,
-    money.depreciation > 0 && `Depreciation is a non-cash cost. Excluding it, total payments are ${payments}.`,
+    money.depreciation > 0 && `Without ${nameNonCashCost(money)}, total payments are ${payments}.`,
     residualValue > 1 && residualNote,
     money.lacksNetwork && "Networking for the new servers is not included."
   ];

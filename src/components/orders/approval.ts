@@ -4,6 +4,7 @@ import {sum} from "d3-array";
 import {formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatLongDate} from "../../lib/common/text/dates.js";
 import {formatDelta} from "../../lib/common/text/format.js";
+import {withdrawApproval} from "../../lib/inputs/scenario/withdraw-approval.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {createQuoteDownloadButton} from "../bill/quote-button.js";
 import {createButton, el} from "../dom.js";
@@ -45,9 +46,7 @@ export function renderApprovedOrder({plan: {scenario}, currency}: PlanRenderCont
   const upfront = sum(approved.order, (item) => item.upfront);
   const total = upfront && rows.length > 1 ? {total: {Item: "Total", Upfront: format(upfront)}} : {};
 
-  // What the user corrected is known to exist, so it outlasts the approval.
-  const withdraw = () =>
-    changeScenario({approved: undefined, owned: owned ?? approved.ownedBefore}, "Approval withdrawn.");
+  const withdraw = () => changeScenario(withdrawApproval(scenario), "Approval withdrawn.");
   const actions = [
     owned &&
       createButton("Reset to the approved hardware", () => changeScenario({owned: undefined}, "Corrections removed.")),

@@ -10,7 +10,7 @@ import {
   type Product,
   roundQuantity
 } from "../../lib/analyses/growth/orders/item.js";
-import type {OrderRow, OrderTable} from "../../lib/analyses/growth/orders/table.js";
+import type {OrderColumn, OrderRow, OrderTable} from "../../lib/analyses/growth/orders/table.js";
 import type {OrdersForecast} from "../../lib/analyses/queries/orders.js";
 import {
   type Currency,
@@ -197,12 +197,12 @@ function renderQuantities(
 function renderCosts({opening, periods, money, approved}: OrdersForecast, currency: Currency): ElementChild {
   const scope = selectedRegion && "All regions";
   const format = (usd: number) => (usd ? formatCurrencyWithDecimals(usd * currency.rate, currency) : "");
-  const renderMonthly = (name: string, key: "monthly" | "metered" | "depreciation", note = "", className = "") =>
-    periods.some((period) => period[key]) &&
+  const renderMonthly = (name: string, getUsd: (column: OrderColumn) => number, note = "", className = "") =>
+    periods.some((period) => getUsd(period) >= 0.01) &&
     renderRow(
       name,
       scope || note,
-      [opening, ...periods].map((column) => format(column[key])),
+      [opening, ...periods].map((column) => format(getUsd(column))),
       className
     );
 
@@ -218,11 +218,12 @@ function renderCosts({opening, periods, money, approved}: OrdersForecast, curren
         scope,
         [approved, ...periods].map((column) => column && formatUsdInCurrency(column.upfront, currency))
       ),
-    renderMonthly("Monthly (OpEx)", "monthly"),
-    renderMonthly("Metered part", "metered", "Storage and traffic, on average", "part"),
+    renderMonthly("Monthly (OpEx)", ({monthly}) => monthly),
+    renderMonthly("Data transfer", ({transfer}) => transfer, "Billed by use, on average", "part"),
+    renderMonthly("Metrics storage", ({metered, transfer}) => metered - transfer, "Billed by use, on average", "part"),
     money?.earlierPurchases
-      ? renderMonthly("What you have or approved", "depreciation", "Its remaining value, per month of the forecast")
-      : renderMonthly("Depreciation per month", "depreciation"),
+      ? renderMonthly("Remaining value per month", ({depreciation}) => depreciation, "Of what you have or approved")
+      : renderMonthly("Depreciation per month", ({depreciation}) => depreciation),
     renderRow("Months", "", ["", ...periods.map(({months}) => String(months))]),
     renderRow("Cost of the period", scope, ["", ...costs.map((cost) => formatCurrencyAmount(cost, currency))], "total")
   ];

@@ -1,7 +1,7 @@
 // Renders the Overview's key figures. Most update on every frame, but the runway and the TCO wait for the forecast.
 
 import {formatMachineCount, sumBomLines} from "../../lib/analyses/bom/groups.js";
-import {computeDepreciationInWholeUsd} from "../../lib/analyses/growth/money.js";
+import {abbreviateNonCashCost, computeDepreciationInWholeUsd} from "../../lib/analyses/growth/money.js";
 import type {OverviewPageGrowthForecast} from "../../lib/analyses/queries/overview.js";
 import {formatCurrencyAmount, formatCurrencyWithDecimals, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/common/text/format.js";
@@ -202,7 +202,7 @@ function renderTcoFigure(
   );
   const depreciation = computeDepreciationInWholeUsd(money);
   const includes = depreciation
-    ? `Includes ${formatUsdInCurrency(depreciation, currency)} in depreciation`
+    ? `Includes ${formatUsdInCurrency(depreciation, currency)} in ${abbreviateNonCashCost(money)}`
     : `Through ${formatShortMonth(money.until)}`;
   const p90 = `P90 budget: ${budget?.value === undefined ? "…" : formatUsdInCurrency(budget.value, currency)}`;
   return renderFigure(
