@@ -5,7 +5,7 @@ import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {evaluateAsNumbers} from "../src/lib/common/engine/value.js";
 import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
-import {resolvePriceBookId} from "../src/lib/inputs/scenario/scenario.js";
+import {resolvePriceBookId, resolvePriceBookIds} from "../src/lib/inputs/scenario/scenario.js";
 import {createBomLineHardware} from "../src/lib/model/base/bill.js";
 import {computeCost} from "../src/lib/model/cost/cost.js";
 import {type Plan, plan} from "../src/lib/model/plan/plan.js";
@@ -68,7 +68,7 @@ const clouds: Record<string, ScenarioInput> = {
     ...places("eastus2", "westus2", "japaneast")
   },
   "regions that are managed from another": {
-    priceBook: "aws",
+    provider: "aws",
     clusters: 1_500,
     layout: "regional",
     managementClusters: 2,
@@ -215,6 +215,12 @@ function withCost(found: Plan): Costed {
 
 const planned = async (input: ScenarioInput) => withCost(plan(input, await pricedCatalog(resolvePriceBookId(input))));
 
+/** Moves a fleet from another cloud to that of the price book, because the recomputation reads only one book. */
+function withOneBook(input: ScenarioInput): ScenarioInput {
+  const [book, other] = resolvePriceBookIds(input);
+  return other ? {...input, provider: book === "onprem" ? "vsphere" : (book ?? other)} : input;
+}
+
 /** Asserts that every total matches to the cent at the low, plan and high estimates. */
 function expectSameCost(found: Costed) {
   const recomputed = summarizeRecomputed(recompute(found));
@@ -341,7 +347,7 @@ describe("an independent cost calculation", () => {
     };
     fc.assert(
       fc.property(inCloud, (input) =>
-        expectSameCost(withCost(plan(input, books[input.priceBook as keyof typeof books])))
+        expectSameCost(withCost(plan(withOneBook(input), books[input.priceBook as keyof typeof books])))
       ),
       {numRuns: tries(50, 6)}
     );
@@ -368,7 +374,7 @@ describe("an independent cost calculation", () => {
   test("matches the cloud cost of random BOMs", async () => {
     const costed = async (id: keyof typeof priceRegions) => {
       const [first = "", second = ""] = priceRegions[id];
-      const found = await planned({priceBook: id, clusters: 1_500, centraliseMetrics: true, ...places(first, second)});
+      const found = await planned({provider: id, clusters: 1_500, centraliseMetrics: true, ...places(first, second)});
       const [platform] = found.bill.filter(({role}) => role === "platform");
       const [store] = found.bill.filter(({role}) => role === "object-storage");
       if (!platform || !store) throw new Error("the bill lacks a line");
@@ -429,7 +435,7 @@ describe("an independent cost calculation", () => {
     const book = await pricedCatalog("onprem");
     fc.assert(
       fc.property(scenario, fc.constantFrom("existing", "new"), hostChanges, (input, hosts, prices) => {
-        const found = withCost(plan({...input, priceBook: "onprem", hosts, prices}, book));
+        const found = withCost(plan(withOneBook({...input, priceBook: "onprem", hosts, prices}), book));
         expectSameCost(found);
         expectEnoughHosts(found);
       }),

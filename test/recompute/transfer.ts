@@ -44,6 +44,8 @@ export function transfer(plan: Plan, tables: Tables): Entry[] {
     mapBounds(
       (bound) => ((REPLICAS * series[bound] * HOURS * 3600) / scenario.scrapeSeconds / 2 ** 30) * bytes[bound] * part
     );
+  // Workload clusters pay for their traffic only if they run in this cloud. Simulated ones always do.
+  const isFleetInCloud = [tables.priceBook, "in-memory"].includes(scenario.provider);
   const routes = (management.environments ?? [management]).flatMap(({regions}) => regions);
   const countClusters = (selected: typeof routes) => total(selected.map(({workloadClusters}) => workloadClusters));
   return management.regions.flatMap((region) => {
@@ -99,7 +101,7 @@ export function transfer(plan: Plan, tables: Tables): Entry[] {
     for (const manager of new Set(routes.filter((route) => route.name === name).map(({managedFrom}) => managedFrom))) {
       const managed = routes.filter(({managedFrom}) => managedFrom === manager);
       const here = countClusters(managed.filter((route) => route.name === name));
-      if (manager !== name) entries.push(send(name, manager, controller(here)));
+      if (manager !== name && isFleetInCloud) entries.push(send(name, manager, controller(here)));
       if (!scenario.centraliseMetrics) continue;
 
       const bytes = traffic("bytes-per-remote-write", scenario);
@@ -110,11 +112,10 @@ export function transfer(plan: Plan, tables: Tables): Entry[] {
         ({region, series}) => region === manager && series.likely * scenario.seriesChurn > 5e6
       );
       const sent = (part = 1) => stored(usesReceive ? part / REPLICAS : part);
-      entries.push(
-        send(name, manager, sent(manager === name ? IN_OTHER_ZONES : 1)),
-        charge(manager, "transfer/load-balancer", sent()),
-        send(manager, manager, stored(IN_OTHER_ZONES))
-      );
+      entries.push(charge(manager, "transfer/load-balancer", sent()), send(manager, manager, stored(IN_OTHER_ZONES)));
+      if (!isFleetInCloud) continue;
+
+      entries.push(send(name, manager, sent(manager === name ? IN_OTHER_ZONES : 1)));
       if (scenario.remoteWritePath !== "nat") continue;
 
       entries.push(charge(name, "transfer/nat", sent()));
