@@ -83,7 +83,7 @@ export function averagePaidPrice(
   );
 }
 
-/** Returns the USD that one more server of a model, or one more set of drives, costs today. */
+/** Returns the USD that one more server of a model, or one more set of drives, costs today. It is 0 in a cloud. */
 export function getCurrentPrice(
   family: string,
   region: string,
@@ -94,5 +94,7 @@ export function getCurrentPrice(
   const catalog = getRegionCatalog(region, scenario, tables);
   const {prices: book} = catalog;
   const name = family === "drives" ? "drives-usd" : "server-usd";
-  return book ? evaluateAsNumbers(() => getServerModelCostParameter(name, model, {book, scenario, catalog})) : 0;
+  return book?.id === "onprem"
+    ? evaluateAsNumbers(() => getServerModelCostParameter(name, model, {book, scenario, catalog}))
+    : 0;
 }
