@@ -50,7 +50,9 @@ import {
   type Lot,
   listExtraHostsToBuy,
   listServersAndCloudCommitments,
-  sumOwedAfterHorizon
+  type ServerOrCloudCommitment,
+  sumOwedAfterHorizon,
+  withCurrentPrice
 } from "./prepayments.js";
 
 /**
@@ -61,6 +63,8 @@ export interface GrowthForecast extends Ledger {
   readonly catalog: Catalog;
   readonly periodsFrom: Periods["periodsFrom"];
   readonly payments: readonly PaymentTotalsForPeriod[];
+  /** The servers and commitments that the user has at the start. */
+  readonly ownedLots: readonly Lot[];
   /** The servers and commitments that are held after the first order. */
   readonly firstLots: readonly Lot[];
   /** The upfront cost, monthly cost and TCO, or `undefined` without prices. */
@@ -154,12 +158,13 @@ export function buildForecast(growth: GrowthForecastInputs, tables: Catalog): Gr
     held: countHeldHardware(design.hosts)
   }));
   const needs = timeline.map(({period}) => listNeeds(period));
+  const quote = (asset: ServerOrCloudCommitment) => withCurrentPrice(asset, scenario, catalog);
   const ownedLots = listOwnedLots(
     countHeldHardware(stock.hosts),
-    needs.flatMap(({assets}) => assets),
+    [...new Set(needs)].flatMap(({assets}) => assets.map(quote)),
     growth
   );
-  const prepayments = computeServerAndCommitmentCosts(needs, ownedLots);
+  const prepayments = computeServerAndCommitmentCosts(needs, ownedLots, quote);
   const {installed, orders} = buildLedger({growth, current, stock, periods}, prepayments, ownedLots, catalog);
   const lifetime = catalog.prices ? getPrepaidTermMonths(growth.scenario, catalog.prices) : 1;
   const ownedUsd = valueOwnedLots(ownedLots, lifetime, growth);
@@ -190,6 +195,7 @@ export function buildForecast(growth: GrowthForecastInputs, tables: Catalog): Gr
     installed,
     orders,
     payments,
+    ownedLots,
     firstLots: prepayments[0]?.lots ?? [],
     money: summarizeCosts(shown)
   };

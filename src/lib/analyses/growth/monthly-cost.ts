@@ -4,6 +4,7 @@ import {group, sum} from "d3-array";
 import {exactCostSumFormula} from "../../common/engine/common-formulas.js";
 import {buildLowPlanHigh, lowPlanHighKeys} from "../../common/engine/estimates.js";
 import {memoize} from "../../common/engine/memoize.js";
+import type {CostLineItem} from "../../model/cost/cost.js";
 import {getMeter, isMetered} from "../../model/cost/metered.js";
 import {type BucketFillCurve, getUsageShare, listStoredShares} from "../../model/plan/bucket-fill.js";
 import {computeExistingHostDepreciation, sumHostDepreciation} from "./depreciation.js";
@@ -33,7 +34,8 @@ export function priceMonths(
 
   return months.map(({fleet, period: {plan}}, index) => {
     const planned = plan.cost;
-    if (!planned) return {cost: undefined, idle: 0, depreciation: 0, metered: 0, spent: undefined, paid: undefined};
+    if (!planned)
+      return {cost: undefined, idle: 0, depreciation: 0, metered: 0, transfer: 0, spent: undefined, paid: undefined};
 
     // The period's plan prices the usage of its largest fleet and a full bucket. The month pays for its share.
     const usage = {storage: storedShares[index] ?? 1, traffic: getUsageShare(fleet, plan.scenario)};
@@ -41,11 +43,12 @@ export function priceMonths(
     const metered = buildLowPlanHigh((bound) =>
       roundToNearestCent(sum(lines, (line) => usage[getMeter(line)] * line.month[bound]))
     );
+    const transfer = roundToNearestCent(usage.traffic * sumTransferUsd(planned.lines));
 
-    const {idle, rounding, share} = prepayments[index] as MonthlyServerAndCommitmentCost;
+    const {idle, beyondPlan, rounding, share} = prepayments[index] as MonthlyServerAndCommitmentCost;
     const cost = buildLowPlanHigh((bound) =>
       roundToNearestCent(
-        planned.month[bound] - sum(lines, ({month}) => month[bound]) + metered[bound] + idle + rounding
+        planned.month[bound] - sum(lines, ({month}) => month[bound]) + metered[bound] + beyondPlan + rounding
       )
     );
     const spent = buildLowPlanHigh((bound) => cents[bound] / 100);
@@ -55,6 +58,9 @@ export function priceMonths(
     const byMonth = exactCostSumFormula.apply(cost.plan, -share, -sumHostDepreciation(planned));
     const paid = {...sumPrepayments(ordersByMonth.get(index) ?? []), byMonth};
     const depreciation = getDepreciation(plan) + ownedUsd / Math.max(1, months.length - 1);
-    return {cost, idle, depreciation, metered: metered.plan, spent, paid};
+    return {cost, idle, depreciation, metered: metered.plan, transfer, spent, paid};
   });
 }
+
+export const sumTransferUsd = (lines: readonly CostLineItem[]): number =>
+  sum(lines, ({kind, month}) => (kind === "transfer" ? month.plan : 0));

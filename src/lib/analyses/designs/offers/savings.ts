@@ -10,13 +10,16 @@ import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {findProviderMetadata} from "../../../inputs/catalog/vocabulary.js";
 import type {FieldKey, ScenarioInput} from "../../../inputs/scenario/fields.js";
 import {resolvePlatformId} from "../../../inputs/scenario/platform.js";
+import {listWorkloadClouds} from "../../../inputs/scenario/region-providers.js";
 import {usesNewOnPremServers} from "../../../inputs/scenario/scenario.js";
 import {commitmentTermMonths} from "../../../model/cost/cost.js";
 import {switchToBareMetal} from "../../../model/cost/licenses.js";
 import type {Plan} from "../../../model/plan/plan.js";
+import {canPeerNetworks} from "../../../notices/cost-notices.js";
 import {proposeHigherPodLimit} from "../../../notices/pod-limit.js";
 import {assessDesign, type DesignAssessment} from "../assessment/assess.js";
 import {formatMinutes} from "../assessment/requirements.js";
+import {describeUnpricedWan} from "../assessment/wan.js";
 import {applyChanges, type Fleet, hasChosenPools} from "../candidates/settings.js";
 import {isUsable, type RankedDesign} from "../search.js";
 import {mapInSteps, runPart, type Steps} from "../steps.js";
@@ -84,7 +87,7 @@ export function* findWaysToSave(fleet: Fleet, designs: readonly RankedDesign[] =
   const usable = sort(designs.filter(isUsable), ({tco}) => Math.round(tco));
   const cheapest = new Set([usable.find(({tradeOff}) => !tradeOff), usable[0]]);
   const design = [...cheapest].flatMap((other) =>
-    !other || other.isCurrent ? [] : toSaving(describeDesignOption(other, current))
+    !other || other.isCurrent ? [] : toSaving(describeDesignOption(other, current, catalog))
   );
   const savings = sort([...design, ...priced.flat()], (saving) => saving.design.tco);
 
@@ -148,13 +151,14 @@ function* fitBudget(
   return null;
 }
 
-function describeDesignOption(design: RankedDesign, current: DesignAssessment): SavingOption {
+function describeDesignOption(design: RankedDesign, current: DesignAssessment, catalog: Catalog): SavingOption {
   const isSlower = Math.round(design.recoveryMinutes) > Math.round(current.recoveryMinutes);
   const isSameName = design.name === current.name && design.details !== "";
   const params = {
     name: !isSameName && design.name,
     details: isSameName ? design.details : lowerFirst(design.details),
     tradeOff: design.tradeOff !== current.tradeOff && lowerFirst(design.tradeOff),
+    wan: design.unpricedWanMbps > current.unpricedWanMbps && describeUnpricedWan(design.unpricedWanMbps, catalog),
     recovery: isSlower && formatMinutes(design.recoveryMinutes),
     currentRecovery: formatMinutes(current.recoveryMinutes),
     share: design.blastRadius > current.blastRadius && formatPercent(design.blastRadius),
@@ -194,7 +198,9 @@ function listPurchaseOptions({scenario, platform}: Plan, months: number, {prices
   ];
 }
 
-function listMetricsOptions({scenario}: Plan, {prices}: Catalog): SavingOption[] {
+function listMetricsOptions(plan: Plan, catalog: Catalog): SavingOption[] {
+  const {scenario} = plan;
+  const {prices} = catalog;
   const {centraliseMetrics: hasThanos, managedMetrics, objectRetentionDays, rawRetentionDays} = scenario;
   if (!hasThanos && !managedMetrics) return [];
 
@@ -207,6 +213,7 @@ function listMetricsOptions({scenario}: Plan, {prices}: Catalog): SavingOption[]
     hasThanos &&
     objectRetentionDays > RETENTION_DAYS &&
     [rawRetentionDays, scenario.fiveMinuteRetentionDays].every((days) => days === "auto" || days <= RETENTION_DAYS);
+  const usesNat = scenario.remoteWritePath === "nat" && listWorkloadClouds(scenario).length > 0;
   const canScrapeLess = scenario.scrapeSeconds < SCRAPE_SECONDS;
   // NKP Ultimate queries the Prometheus in each cluster, without a central store.
   const isNkp = resolvePlatformId(scenario) === "nkp";
@@ -216,7 +223,7 @@ function listMetricsOptions({scenario}: Plan, {prices}: Catalog): SavingOption[]
   };
 
   return [
-    ...offerIf(scenario.remoteWritePath === "nat", "private-network", {remoteWritePath: "private"}),
+    ...offerIf(usesNat, "private-network", {remoteWritePath: "private"}, {canPeer: canPeerNetworks(plan, catalog)}),
     ...offerIf(scenario.metricsFilter === "all", "filter-metrics", {metricsFilter: "filtered"}),
     ...offerIf(canShortenRaw, "raw-retention", {rawRetentionDays: RAW_RETENTION_DAYS}, {days: RAW_RETENTION_DAYS}),
     ...offerIf(canShortenAll, "retention", {objectRetentionDays: RETENTION_DAYS}, {days: RETENTION_DAYS}),
