@@ -31,9 +31,13 @@ export function generateNamesModule(read: DataFileReader, folders: readonly stri
     .map(String)
     .filter((file) => file.endsWith(".csv") && read(file).startsWith("id,text\n"));
   const messageIds = new Set(messageFiles.flatMap((file) => column(file, "id")));
+  const platforms = csvParse(read("platform/platforms.csv"));
   const lists = {
     capiVersions: column("capi/versions.csv", "version"),
-    platformLabelsById: Object.fromEntries(csvParse(read("platform/platforms.csv")).map(({id, label}) => [id, label])),
+    platformLabelsById: Object.fromEntries(platforms.map(({id, label}) => [id, label])),
+    capiVersionsByPlatform: Object.fromEntries(
+      platforms.flatMap(({id, capiVersion}) => (capiVersion ? [[id, capiVersion]] : []))
+    ),
     componentIds: column("platform/components.csv", "id"),
     addOnOperatorIds: column("demand/tenants.csv", "id"),
     hostedControlPlaneProductIds: column("demand/hosted-control-planes.csv", "flavour")

@@ -36,12 +36,12 @@
         actions:
           - "Now: Reserve 44 vCPU, 176 GiB RAM and 1,020 GiB of disk (covers growth to December 2027). Today's 60 clusters already need this amount"
         regionBlastRadius: 1
-        redundancyGap: "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min)."
+        redundancyGap: "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 81 min)."
         managedAfter:
           - site
         losses:
           site: No outage, but a shortfall of 8 vCPU at full load
-          management-cluster: 60 clusters unmanaged, RTO 75 min; restore from backup
+          management-cluster: 60 clusters unmanaged, RTO 81 min; restore from backup
           region: 60 clusters down; restore from backup
         lasts: at 1,001 clusters
         next: Next management cluster
@@ -77,7 +77,7 @@
           - management-cluster
         losses:
           site: No outage, but a shortfall of 16 vCPU at full load
-          management-cluster: 30 clusters unmanaged, RTO 33 min; manual failover
+          management-cluster: 30 clusters unmanaged, RTO 36 min; manual failover
           region: 60 clusters down; restore from backup
         lasts: at 2,001 clusters
         next: Next management cluster
@@ -113,7 +113,7 @@
           - management-cluster
         losses:
           site: No outage, but a shortfall of 16 vCPU at full load
-          management-cluster: 30 clusters unmanaged, RTO 33 min; manual failover
+          management-cluster: 30 clusters unmanaged, RTO 36 min; manual failover
           region: 60 clusters down; restore from backup
         lasts: at 1,001 clusters
         next: Next management cluster
@@ -121,7 +121,7 @@
     selected: 0
     fleet: 60 workload clusters with 1,200 machines
     warnings:
-      - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min). With “Several with failover” (+$180/month; +$13,660 in 3-year TCO, including growth), the others take over in about 33 min without new hardware."
+      - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 81 min). With “Several with failover” (+$180/month; +$13,660 in 3-year TCO, including growth), the others take over in about 36 min without new hardware."
     missesRequirements: false
     failover:
       survive: management-cluster
@@ -133,8 +133,8 @@
       - The load is estimated from benchmarks. Sizing determines $379/month, or 100% of the amortized cost. Confirm it with a scale test.
     openIssues:
       - Reserve surge capacity for 120 machines on your workload hosts. A controller upgrade on mc1 can roll all of its clusters at once.
-      - CAPX v1.10 requires Prism Central 7.5 and Prism Element 7.5 or later.
-      - Upgrade CAPX v1.10 to a newer release before you install Cluster API v1.16 (expected in April 2027). Cluster API v1.16 drops the v1beta1 contract, which CAPX v1.10 implements.
+      - CAPX v1.9 requires Prism Central 7.5 and Prism Element 7.5 or later.
+      - Upgrade CAPX v1.9 to a newer release before you install Cluster API v1.16 (expected in April 2027). Cluster API v1.16 drops the v1beta1 contract, which CAPX v1.9 implements.
       - 1 price differs from the price book.
       - "All excluded costs: workload clusters; Prism Central VMs; backups; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage API charges for Thanos queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; storage for container images and repositories."
     assumptions:
@@ -188,6 +188,9 @@
             isDefault: true
       - name: Layout and sizing
         assumptions:
+          - label: Lookahead
+            value: Planning horizon
+            isDefault: true
           - label: Prism Central or vCenter instances
             value: As needed per region
             isDefault: true
@@ -232,7 +235,7 @@
             value: Newest
             isDefault: true
           - label: Cluster API version
-            value: v1.13
+            value: v1.12
             isDefault: true
           - label: Sync period
             value: 10 min
@@ -306,23 +309,23 @@
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, the remaining hardware can manage the surviving clusters.
     - No outage, but a shortfall of 8 vCPU at full load
-    - 60 clusters unmanaged, RTO 75 min; restore from backup
+    - 60 clusters unmanaged, RTO 81 min; restore from backup
     - 60 clusters down; restore from backup
   layouts:
     - If the region fails, 60 workload clusters go down.
     - Several management clusters cost 100% more than one, and failover adds no cost
-  rollout: "Creating 60 clusters takes 2 h. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: control plane CPU (18 min) and the Cluster API v1.13 client rate limit (15 min). To fit the 8-hour upgrade window, upgrade 30 clusters at a time, with 60 surge machines."
+  rollout: "Creating 60 clusters takes 2 h. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: the Cluster API v1.12 client rate limit (75 min) and control plane CPU (18 min). To fit the 8-hour upgrade window, upgrade 30 clusters at a time, with 60 surge machines."
   steps:
     - "3 control plane nodes (at least 4 vCPU and 16 GiB each) and 4 workers. Total: 7 nodes, 44 vCPU and 176 GiB RAM."
     - Use SSD storage with 500 IOPS and a WAL fsync p99 below 10 ms.
     - Set the quota to 8 GiB. The expected database size is 184.05 MB. You do not need to configure auto-compaction, because the API server compacts etcd every 5 minutes.
     - Your Prism Central instances must support 1,200 VMs in total. The BOM lists their sizes.
-    - "The plan needs these core controller settings: 100 QPS, and a concurrency of 50 for clusters and 100 for machines. The generated files set any flags that Cluster API v1.13 needs. If you raise QPS, keep burst at twice the QPS. Add resource requests and limits, because the upstream manifests define none."
+    - "The plan needs these core controller settings: 100 QPS, and a concurrency of 10 for clusters and 10 for machines. The NKP installer does not set the flags that Cluster API v1.12 needs. If you raise QPS, keep burst at twice the QPS. Add resource requests and limits, because the upstream manifests define none."
     - CAPX fails to start if it is given an unknown flag. Its only concurrency flag is --max-concurrent-reconciles.
     - Create 10 at a time, with a 300 s pause between batches, until you have 60 clusters. This takes 6 batches.
     - "Pause and investigate if any of these thresholds is exceeded: etcd database size of 6 GiB, reconcile p99 of 30 s, mutating request p99 of 1,000 ms, or queue depth of 50."
     - Record the scale reached, the time taken and the resource that came closest to its limit. At full scale, the plan expects that resource to be at 6% of its limit.
-    - Run clusterctl move on one namespace at a time. Large namespaces take longer, because clusterctl is capped at 500 QPS.
+    - Run clusterctl move on one namespace at a time. Large namespaces take longer, because clusterctl is capped at 20 QPS (500 QPS in v1.13.4 and later).
     - Manage your 60 clusters with Flux or Argo CD.
     - Use PagerDuty, Opsgenie or a similar service. Page for critical alerts, but not for warnings.
     - Show object counts, etcd size vs. its 8 GiB quota, reconcile p99, queue depth and API latency.
@@ -533,48 +536,6 @@
         next: Next management cluster
         obstacle: ""
       - letter: d
-        name: Centralized
-        money:
-          atStart: 0
-          ownAtStart: 0
-          eachMonth: 2814.7
-          lastMonth: 6239.7
-          amortizedMonthly: 2814.7
-          ownEachMonth: 0
-          allMonths: 166660
-          later: 0
-          total: 166660
-          depreciation: 0
-          tco: 166660
-          until: 2029-12-01
-          months: 36
-          toClusters: 1210
-          servers: 0
-          isOnHosts: false
-          lacksNetwork: false
-          lacksLicences: true
-          forGrowth: 0
-        actions:
-          - "Now: Launch 10 × m6a.2xlarge. This covers the 767 clusters of the first purchase period"
-          - "Now: Install with this plan's controller flags. With the default flags and 920 clusters, the core CAPI controller takes 12 minutes to catch up after a restart; its sync period is 10 minutes"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,628 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,111 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
-          - "By June 2027: Order 1 × m6a.2xlarge. Platform worker memory runs out in October 2027, at 804 workload clusters. This amount also covers growth to 840 clusters (December 2027)"
-          - "By December 2027: Order 3 × r6i.2xlarge to replace 3 × m6a.2xlarge. Control plane memory runs out in March 2028, at 868 workload clusters. This amount also covers growth to 920 clusters (June 2028)"
-          - "By June 2028: Add 1 management cluster to serve eu-west-1, and move 460 workload clusters. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters"
-          - "By June 2028: Order 8 × m6a.2xlarge. Platform worker memory runs out in August 2028, at 947 workload clusters. This amount also covers growth to 1,008 clusters (December 2028)"
-          - "By December 2028: Order 1 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,035 workload clusters. This amount also covers growth to 1,104 clusters (June 2029)"
-        regionBlastRadius: 1
-        redundancyGap: "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 2.4 h)."
-        managedAfter:
-          - site
-        losses:
-          site: No outage, but a shortfall of 16 vCPU at full load
-          management-cluster: 700 clusters unmanaged, RTO 2.4 h; restore from backup
-          region: 50% down, 50% unmanaged; management must be rebuilt
-        lasts: at 1,001 clusters
-        next: Next management cluster
-        obstacle: ""
-      - letter: e
         name: Hierarchical
         money:
           atStart: 0
@@ -691,6 +652,9 @@
           - label: Layout
             value: Regional
             isDefault: false
+          - label: Lookahead
+            value: Planning horizon
+            isDefault: true
           - label: Fleet controller
             value: No
             isDefault: true
@@ -804,7 +768,7 @@
             isDefault: true
     prices:
       - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices. Price dates: July 2024 to July 2026 (some sources give no date)."
-    recommendation: "Option B is selected: 2 management clusters in 2 regions, with a 3-year TCO of $177,538. Today's fleet is 700 workload clusters with 14,000 machines in 2 regions. Option A's 3-year TCO is $33,345 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option A, a region failure affects 100% of the fleet instead of 50%. Option C's 3-year TCO is $161,280 higher. Unlike the selected option, it has failover capacity. Option D's 3-year TCO is $10,880 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option D, a region failure affects 100% of the fleet instead of 50%. Option E's 3-year TCO is $27,379 higher."
+    recommendation: "Option B is selected: 2 management clusters in 2 regions, with a 3-year TCO of $177,538. Today's fleet is 700 workload clusters with 14,000 machines in 2 regions. Option A's 3-year TCO is $33,345 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option A, a region failure affects 100% of the fleet instead of 50%. Option C's 3-year TCO is $161,280 higher. Unlike the selected option, it has failover capacity. Option D's 3-year TCO is $27,379 higher."
   failure:
     - If a management cluster fails, recovery requires more hardware. If a zone or a region fails, the remaining hardware can manage the surviving clusters.
     - No outage, but a shortfall of 8 vCPU at full load
@@ -1098,6 +1062,9 @@
             isDefault: true
       - name: Layout and sizing
         assumptions:
+          - label: Lookahead
+            value: Planning horizon
+            isDefault: true
           - label: Fleet controller
             value: No
             isDefault: true

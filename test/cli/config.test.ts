@@ -14,7 +14,7 @@ describe("headroom config", () => {
     const calls: [string, readonly ConfigFile[], boolean][] = [];
     const write: CliEnvironment["write"] = (...call) => void calls.push(call);
     const {output, over} = await headroom("config --out here --clusters 300 --etcd-version v3.5 --force", {write});
-    const context = pricedContextFor({clusters: 300}, {etcd: "v3.5"});
+    const context = pricedContextFor({clusters: 300}, {etcd: "v3.5", provider: "v1.9"});
     const files = generateConfigFiles(context);
     const [readme, ...rest] = files;
     expect(calls).toEqual([["here", [readme, expect.objectContaining({path: "values.sh"}), ...rest], true]]);
@@ -94,8 +94,8 @@ spec:
     });
     for (const [image, args, version] of [
       [old, " --capi-version v1.14", "v1.14"],
-      ["cluster-api-controller", "", "v1.13"],
-      ["cluster-api-controller:v1.12", "", "v1.12"]
+      ["cluster-api-controller", "", "v1.12"],
+      ["cluster-api-controller:v1.13", "", "v1.13"]
     ] as const)
       expect(await check(image, args)).toMatchObject({
         output: `Checked 1 flag in 1 component: no errors.\n\nChecked: core ${version}, 1 flag\n`,

@@ -14,8 +14,8 @@ import {
 import {findChangesOnLock} from "./violations.js";
 import {findCheaperPools, findCheaperServiceSizes, findMisplacedPods} from "./waste.js";
 
-/** Sizing compares instance prices without disks. These smaller Hetzner servers would include enough disk for free. */
-const KNOWN_WASTE = /^#126: observability@region-1=14:8x32 costs 14% less/;
+/** Sizing compares on-demand prices. With a 3-year commitment, another size for this pool would save $70 a month. */
+const KNOWN_WASTE = /^#182: observability@r1=3:8x30 costs 17% less/;
 
 const scenarios = generateScenarios();
 

@@ -11,6 +11,7 @@ import type {Catalog} from "../inputs/catalog/tables.js";
 import {type BomComponentRole, getLimitSubjectDisplayName, getProviderMetadata} from "../inputs/catalog/vocabulary.js";
 import {type FieldKey, type Scenario, scenarioFields} from "../inputs/scenario/fields.js";
 import {getOptionLabel} from "../inputs/scenario/link.js";
+import {findBundledCapiVersion} from "../inputs/scenario/platform.js";
 import type {Notice, TraceableBomLine} from "../model/base/bill.js";
 import {getCapacityLimitRow} from "../model/base/context.js";
 import {
@@ -110,12 +111,19 @@ function buildExceededLimitNotices({limits, scenario}: PlanWithoutNotices, catal
     });
 }
 
-/** Reports each capacity limit that the plan meets only with the tuned flags in the generated configuration. */
-function checkRequiredFlags({limits}: PlanWithoutNotices, catalog: Catalog): Notice[] {
-  return limits.flatMap(({id, withoutFlags, source}) => {
-    if (withoutFlags?.status !== "over") return [];
-    const use = formatLimitUsage(toNumericLimitUsage(withoutFlags));
-    return createNotice(catalog, "flags-needed", {use}, {field: getLimitField(id, catalog), source});
+/** Reports the limits that the plan meets only with tuned flags: the etcd quota, and the worst of the controllers'. */
+function checkRequiredFlags({limits, scenario}: PlanWithoutNotices, catalog: Catalog): Notice[] {
+  const exceeded = limits.flatMap(({id, withoutFlags, source}) =>
+    withoutFlags?.status === "over" ? {id, source, use: toNumericLimitUsage(withoutFlags)} : []
+  );
+  const ofControllers = exceeded.filter(({id}) => id !== "etcd-db");
+  const worst = ofControllers.find(({id}) => getCapacityLimitRow(id, catalog).class === "hard") ?? ofControllers[0];
+
+  return exceeded.flatMap((limit) => {
+    const {id, source, use} = limit;
+    if (id !== "etcd-db" && limit !== worst) return [];
+    const notice = limit === worst && findBundledCapiVersion(scenario) ? "flags-needed/installer" : "flags-needed";
+    return createNotice(catalog, notice, {use: formatLimitUsage(use)}, {field: getLimitField(id, catalog), source});
   });
 }
 

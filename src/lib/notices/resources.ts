@@ -97,16 +97,15 @@ function readPool(pool: PoolUtilization, plan: Plan, catalog: Catalog): Resource
   const reading = {wording: "machines", params, unit: units[resource] ?? ""} as const;
   if (resource !== "vcpu" && resource !== "memoryGiB") return {...reading, used: required, capacity: available};
 
-  const requests = sum(plan.platform?.parts ?? [], (part) => (part.role === role ? part[resource].plan : 0));
-  const sumPods = () =>
-    sum(plan.poolLoads, (load) =>
-      load.role === role ? load.lineIds.length * sum(load.pods, (pod) => pod[resource]) : 0
-    );
-  const used = requests || sumPods();
-
-  // The node pool table compares each node's load with its size, and this reading must give the same percentage.
+  // The node pool table shows the same load, so both give the same percentage.
   const perNode = plan.poolLoads.find(({lineIds}) => lineIds.includes(pool.lineId))?.[resource].plan;
-  return {...reading, used, capacity: undefined, maximum: perNode ? (used * available) / perNode : undefined};
+  return {
+    ...reading,
+    unit: `${reading.unit} per node`,
+    used: perNode ?? required,
+    capacity: undefined,
+    maximum: available
+  };
 }
 
 function readHosts(

@@ -8,8 +8,10 @@ import {formatLimitUsage} from "../model/base/limits.js";
 import {isBlockingPool, judge} from "../model/evaluation/violations.js";
 import {findPeak, findPeriodEnd, resolveGrowth} from "../model/fleet/calendar.js";
 import {resolveForecastInputs} from "../model/fleet/projection.js";
+import {countStartingClusters} from "../model/fleet/resolve-design.js";
 import {findFirstOrderOrigin, getInputs, getTodaysPlan, isSizedForGrowth, replan} from "../model/plan/bom-plan.js";
 import {hasOwnedPools} from "../model/plan/existing-design.js";
+import {weighsFailoverReserve} from "../model/plan/failover-count.js";
 import {findHubCounts, getPlanOrigin, hasClustersForGrowth, type Plan} from "../model/plan/plan.js";
 import {describeInfeasibility} from "./headline.js";
 
@@ -65,14 +67,20 @@ export function describeClusterCountReason(planned: Plan, catalog: Catalog): str
   const today = getTodaysPlan(planned);
   const {scenario, limits, scaleOutLimitId} = today;
   const {management} = planned;
-  if (findHubCounts(scenario, getPlanOrigin(planned).catalog))
-    return "Fewer management clusters would need larger nodes and costlier servers.";
+  const dated = getPlanOrigin(planned).catalog;
+  if (findHubCounts(scenario, dated))
+    return weighsFailoverReserve(scenario)
+      ? "Fewer management clusters would need a larger failover reserve, and cost more."
+      : "Fewer management clusters would need larger nodes and costlier servers.";
   if (hasClustersForGrowth(today) || management.clusters > today.management.clusters) {
-    if (isSizedForGrowth(planned)) return "That growth rules out fewer management clusters.";
+    const {opensRegions} = countStartingClusters(scenario, dated);
+    if (isSizedForGrowth(planned) && !opensRegions) return "That growth rules out fewer management clusters.";
+
     const growth = resolveGrowth(scenario, catalog);
-    const months = findPeriodEnd(0, growth);
+    const months = opensRegions ? growth.settings.horizon : findPeriodEnd(0, growth);
     const fleet = formatCount(findPeak(0, months, growth).clusters, "clusters");
-    return `Growth to ${fleet} within ${formatCount(months, "months")} rules out fewer management clusters.`;
+    const effect = opensRegions ? "would force a migration with" : "rules out";
+    return `Growth to ${fleet} within ${formatCount(months, "months")} ${effect} fewer management clusters.`;
   }
 
   const deciding = limits.find(({id}) => id === scaleOutLimitId);

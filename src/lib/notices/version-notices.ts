@@ -2,6 +2,8 @@
 
 import {formatMonthAndYear} from "../common/text/dates.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
+import type {Scenario} from "../inputs/scenario/fields.js";
+import {findBundledCapiVersion} from "../inputs/scenario/platform.js";
 import {getDefaultCapiVersion} from "../inputs/scenario/scenario.js";
 import type {Notice} from "../model/base/bill.js";
 import {
@@ -44,7 +46,7 @@ export function findDeprecatedCapiContractInUse(
 }
 
 /** Builds the messages about compatibility between the Cluster API version and the provider version. */
-export function buildVersionNotices(scenario: CapiAndProviderVersions, catalog: Catalog): Notice[] {
+export function buildVersionNotices(scenario: Scenario, catalog: Catalog): Notice[] {
   const release = findInfrastructureProviderRelease(scenario, catalog);
   if (!release) return [];
 
@@ -52,11 +54,13 @@ export function buildVersionNotices(scenario: CapiAndProviderVersions, catalog: 
   const {capiVersion: capi} = scenario;
   const removal = findDeprecatedCapiContractInUse(scenario, catalog);
   const end = removal && {release: removal.endsWith, month: formatMonthAndYear(removal.endsOn ?? "")};
-  const chosen = capi === getDefaultCapiVersion(scenario.provider, scenario.providerVersion) ? "by-plan" : "chosen";
+  const chosen = capi === getDefaultCapiVersion(scenario) ? "by-plan" : "chosen";
   const params = {provider, builtWith, capi, contract};
+  // A platform's vendor tests the version that it ships.
+  const isTested = builtWith === capi || (chosen === "by-plan" && capi === findBundledCapiVersion(scenario));
 
   return [
-    ...(builtWith === capi ? [] : [createNotice(catalog, `untested-versions/${chosen}`, params, {source})]),
+    ...(isTested ? [] : [createNotice(catalog, `untested-versions/${chosen}`, params, {source})]),
     ...(needs ? [createNotice(catalog, "provider-needs", {provider, needs}, {source})] : []),
     ...(removal ? [createNotice(catalog, "contract-ends", {provider, contract, ...end}, {source: removal.source})] : [])
   ];

@@ -142,6 +142,9 @@ function withMeasured(
   };
 }
 
+/** Bursts can lift a controller's measured rate to this multiple of its QPS limit. */
+const MAX_BURST_RATIO = 1.25;
+
 /**
  * Returns the controllers' load estimates with measured API requests per second in place of the estimated rate.
  * `series` has the measured rates by namespace. Controllers without a measurement are omitted.
@@ -153,10 +156,10 @@ function withMeasuredRates(
   return controllers.flatMap((controller) => {
     const rates = series.filter(({name}) => managerForNamespace(name) === controller.id);
     const calls = sum(rates, ({value}) => value);
-    // The controller's actual flags are unknown, so its default QPS limit applies.
-    return rates.length
-      ? [{...controller, callsPerSecond: createExactLowLikelyHigh(calls), tunedQps: controller.defaultQps}]
-      : [];
+    // The controller's actual flags are unknown, so its default QPS limit applies unless the rate shows that it was raised.
+    const isRaised = controller.defaultQps !== null && calls > MAX_BURST_RATIO * controller.defaultQps;
+    const tunedQps = isRaised ? controller.tunedQps : controller.defaultQps;
+    return rates.length ? [{...controller, callsPerSecond: createExactLowLikelyHigh(calls), tunedQps}] : [];
   });
 }
 

@@ -45,9 +45,16 @@ describe("limiting factor summary", () => {
 
   test("names the deciding capacity limit if there are fewer management clusters than regions", () => {
     // 22,000 Machines exceed one management cluster, and fit two.
-    const planned = plan({clusters: 1_100, regions: xl.regions ?? []}, catalog);
+    const planned = plan({clusters: 1_100, regions: xl.regions ?? [], growthPercent: 0}, catalog);
     expect(planned.management.clusters).toBe(2);
     expect(describeClusterCountReason(planned, catalog)).toContain("Machine");
+  });
+
+  test("names the growth for which a region gets its management cluster at the start", () => {
+    // 1,100 × 1.2³ = 1,901 clusters have 38,020 Machines, and two thirds of them exceed one management cluster.
+    const planned = plan({clusters: 1_100, regions: xl.regions ?? []}, catalog);
+    expect(planned.management.clusters).toBe(3);
+    expect(describeClusterCountReason(planned, catalog)).toMatch(/1,901 clusters within 36 months .* migration/);
   });
 
   test("compares a larger count that the user chose with the minimum", () => {

@@ -11,7 +11,7 @@ const listNotices = (input: ScenarioInput) =>
 
 describe("plan() messages about component versions", () => {
   test("list CAPX's prerequisites and the Cluster API release that ends its compatibility", () => {
-    expect(listNotices({provider: "nutanix"})).toMatchInlineSnapshot(`
+    expect(listNotices({provider: "nutanix", providerVersion: "v1.10"})).toMatchInlineSnapshot(`
     [
       "provider-needs: CAPX v1.10 requires Prism Central 7.5 and Prism Element 7.5 or later.",
       "contract-ends: Upgrade CAPX v1.10 to a newer release before you install Cluster API v1.16 (expected in April 2027). Cluster API v1.16 drops the v1beta1 contract, which CAPX v1.10 implements.",

@@ -105,6 +105,16 @@ describe("comparison of measurements with the plan", () => {
     );
   });
 
+  // Cluster API v1.12 allows 20 calls per second by default, and the plan's flags 100.
+  test.each([
+    [21, true],
+    [31, false]
+  ])("at %i controller calls per second, reports throttling: %s", (calls, isThrottled) => {
+    const answers = {"controller-calls": vectorResponse([String(calls), {namespace: "capi-system"}])};
+    const limit = compareWithPlan(answers).limits.find(({id}) => id === "client-qps");
+    expect(Number(limit?.utilisation) > 1).toBe(isThrottled);
+  });
+
   test("fails on a missed target or an exceeded hard limit", () => {
     const bad = compareWithPlan({
       ...healthyResponses,

@@ -9,7 +9,7 @@ import type {BomComponentRole} from "../../inputs/tiers/registry.js";
 import {includesBomTier} from "../../inputs/tiers/registry.js";
 import {createSizingContext} from "../../model/base/context.js";
 import {getRetentionDaysByResolution} from "../../model/demand/thanos-blocks.js";
-import {exceedsPrometheusPair} from "../../model/demand/thanos-receive.js";
+import {runsReceive} from "../../model/demand/thanos-receive.js";
 import type {Plan} from "../../model/plan/values.js";
 import type {BomLine} from "./bom.js";
 import {buildBom} from "./bom.js";
@@ -48,7 +48,7 @@ export function listMetricsStages(plan: Plan, catalog: Catalog): MetricsStage[] 
     return {
       days: getRetentionDaysByResolution(context),
       replicas: toNumberFromOneSample(context.rule("prometheus-replicas")),
-      receiveSites: demand.managementClusters.filter(({series}) => exceedsPrometheusPair(series.likely, context)).length
+      receiveSites: demand.managementClusters.filter((load) => runsReceive(load, context)).length
     };
   });
 

@@ -89,8 +89,8 @@ export function computeFailoverHardwareShortfall(
   after: TraceablePlan,
   lostRegion: string | undefined
 ): HardwareShortfall {
-  // Workload VMs stay with their Prism Central or vCenter unless their region is lost.
-  const isAffected = ({role}: TraceableBomLine) => role !== "vm-manager" || lostRegion !== undefined;
+  // Unless a region is lost, workload clusters stay with their Prism Central, vCenter and metrics bucket.
+  const isAffected = (line: TraceableBomLine) => lostRegion !== undefined || Boolean(line.managementCluster);
   // The global tier's standby starts without the metrics bucket, so nothing has to read that.
   const usesStandby =
     before.bill.some(({id}) => id.endsWith("-standby")) && lostRegion === before.scenario.regions[0]?.name;

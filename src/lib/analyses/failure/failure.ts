@@ -12,9 +12,7 @@ import {
 import {formatMessage, formatVariant} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
-import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
-import {omitFieldsWithNoEffect} from "../../inputs/scenario/scenario.js";
 import {includesBomTier} from "../../inputs/tiers/registry.js";
 import type {TraceableBomLine} from "../../model/base/bill.js";
 import {type ClusterAndMachineCounts, createSizingContext} from "../../model/base/context.js";
@@ -26,7 +24,7 @@ import {resolvePlatformId} from "../../model/demand/platform.js";
 import type {Design, SubfleetPlacement} from "../../model/design/design.js";
 import {findServerModel} from "../../model/design/hosts.js";
 import {exceedsHardLimit} from "../../model/evaluation/violations.js";
-import {scaleScenarioToClusterCount} from "../../model/placement/placement.js";
+import {failsOverToOtherRegions} from "../../model/placement/failover-policy.js";
 import {estimateManagementRecoveryMinutes, needsSeparatePlatformRestore} from "../../model/placement/recovery-time.js";
 import {buildTraceablePlan, type Plan, type TraceablePlan} from "../../model/plan/plan.js";
 import {
@@ -62,6 +60,7 @@ import {
   type TraceableFailureAnalysisRow
 } from "./messages.js";
 import {countRegionFailoverTargets, listFailoverTargets} from "./resilience.js";
+import {buildScenarioWithoutRegion, moveShareToOtherRegions} from "./surviving-fleet.js";
 
 /**
  * Analyzes what happens to a plan if a zone, a management cluster or a region fails. The result is cached, because the
@@ -319,7 +318,8 @@ function removeFailedRegion({region}: TraceableFailureBlastRadius, plan: Traceab
 /**
  * Simulates the loss of one management cluster. Returns how many others can take over, and the resulting scenario
  * (`next`). If none can, the scenario includes a replacement. Without a standby, other regions take over from a
- * region's last management cluster, and buy hardware at their own prices.
+ * region's last management cluster, and buy hardware at their own prices. With a reserve for the whole region, they
+ * take over from any.
  */
 function removeFailedCluster({id, region}: TraceableFailureBlastRadius, plan: TraceablePlan) {
   const {demand, scenario} = plan;
@@ -329,13 +329,18 @@ function removeFailedCluster({id, region}: TraceableFailureBlastRadius, plan: Tr
   const stranded = createZeroClusterAndMachineCounts();
   const isMoved = targets.length > 0 && !findStandbyId(plan) && others.every((cluster) => cluster.region !== region);
   const managementClusters = targets.length ? others.length : others.length + 1;
+  const hosting = targets.map((target) => target.region);
+  const buildNext = () => {
+    if (isMoved) return buildScenarioWithoutRegion(region, managementClusters, stranded, plan);
+    return failsOverToOtherRegions(region, hosting, scenario) ? moveShareToOtherRegions({id, region}, plan) : scenario;
+  };
 
   return {
     lost,
     failoverTargets: targets.length,
     stranded,
     isLost: (line: TraceableBomLine) => line.managementCluster === id,
-    next: isMoved ? buildScenarioWithoutRegion(region, managementClusters, stranded, plan) : scenario
+    next: buildNext()
   };
 }
 
@@ -378,33 +383,6 @@ function findStrandedLoad(region: string, {management, scenario}: TraceablePlan)
   const regionLoad = management.regions.find(({name}) => name === region);
   if (!regionLoad || !scenario.residency.includes(region)) return createZeroClusterAndMachineCounts();
   return {clusters: regionLoad.workloadClusters, machines: regionLoad.machines};
-}
-
-/**
- * Builds the scenario that remains after a region fails. Every workload cluster that may move is spread over the other
- * regions in their existing proportions. A single-region fleet is rebuilt in an equivalent region. Returns `undefined`
- * if nothing is left to manage.
- */
-function buildScenarioWithoutRegion(
-  region: string,
-  managementClusters: number,
-  stranded: ClusterAndMachineCounts,
-  {management, scenario}: TraceablePlan
-): ScenarioInput | undefined {
-  const others = scenario.regions.filter(({name}) => name !== region);
-  const {layout} = management;
-  if (!others.length) return {...scenario, layout, managementClusters};
-
-  const share = others.reduce((sum, other) => sum + other.share, 0);
-  const clusters = scenario.clusters - toNumberBranchingOnSamples(stranded.clusters);
-  const machines = scenario.machines - toNumberBranchingOnSamples(stranded.machines);
-  if (clusters < 1) return undefined;
-
-  const fleet = scenario.classes.length
-    ? scaleScenarioToClusterCount(scenario, clusters)
-    : {...scenario, clusters, machines};
-  const regions = others.map((other) => ({...other, share: other.share / share}));
-  return omitFieldsWithNoEffect({...fleet, layout, managementClusters, regions});
 }
 
 /** Estimates the recovery time in minutes, based on the lost management cluster with the most objects. */

@@ -35,7 +35,10 @@ export const platformSchema = createVersionedRowSchema({
    */
   clustersTo: nullableCellSchema(integerCellSchema),
   machinesTo: nullableCellSchema(integerCellSchema),
-  supportedIn: optionalTextCellSchema
+  supportedIn: optionalTextCellSchema,
+  /** The Cluster API version that the platform's installer ships, if it has one. `bundledIn` cites the source. */
+  capiVersion: optionalTextCellSchema,
+  bundledIn: optionalTextCellSchema
 });
 
 /**

@@ -47,6 +47,8 @@ export interface OwnedClusters {
   /** The workload clusters and other regions that each one kept when management clusters were last added. */
   readonly retained?: number;
   readonly remoteRegions?: readonly string[];
+  /** It is set if they run Thanos Receive even while a Prometheus pair would do. */
+  readonly hasReceive?: true;
   readonly pools: readonly OwnedPool[];
 }
 
@@ -189,6 +191,7 @@ const isHardware = hasFields<OwnedHardware>({
       hasStandby: optional(isFlag),
       retained: optional(isCountIn(0, 1e6)),
       remoteRegions: optional(isListOf(isText)),
+      hasReceive: optional(isFlag),
       pools: isListOf(hasFields<OwnedPool>(poolFields), 1, 10)
     })
   ),

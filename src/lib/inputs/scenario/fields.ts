@@ -385,7 +385,7 @@ export const scenarioFields = {
     defineChoiceConstraints(["auto", ...capiVersions], {auto: "Auto"}, {auto: "what fits the provider"}),
     "auto"
   )`
-    Minor version of Cluster API, which determines the controller flag defaults. Auto uses the version that the provider was built against. If that version is no longer maintained upstream and the provider is on its newest release, Auto uses the latest Cluster API release.`,
+    Minor version of Cluster API, which determines the controller flag defaults. Auto uses the version that NKP ships, or else the one that the provider was built against. If that version is no longer maintained upstream and the provider is on its newest release, Auto uses the latest Cluster API release.`,
   shards: defineField("Software", "Namespace shards", defineIntegerConstraints(1, 50, "shards"), "auto")`
     Number of controller shards, split by namespace. Applies to the Sharded layout.`,
   syncPeriodMin: defineField("Software", "Sync period", defineDecimalConstraints(1, 1_440, "min"), 10)`

@@ -99,7 +99,7 @@ function extractPlanScenario(
   const keepsComponents = version > 11 || findNestedObjects(platform, ({id}) => id === "nkp-autoscaler").length > 0;
   const withDefaults = {
     ...planned,
-    ...applyLegacyDefaults(stated, planned.platform ? 3 : 1),
+    ...applyLegacyDefaults(stated, Math.max(version, planned.platform ? 3 : 1)),
     // Up to version 12, a cloud plan listed a purchase period that it did not use.
     ...(version <= 12 &&
       planned.purchaseMonths === 12 &&

@@ -4,10 +4,14 @@ import {getProviderMetadata} from "../catalog/vocabulary.js";
 import {NO_HARDWARE} from "./approval.js";
 import {getHostListKey} from "./field-kinds.js";
 import {type ScenarioInput, scenarioFields} from "./fields.js";
+import {sumClustersAndMachinesInProfiles} from "./parse.js";
 import {resolvePlatformId} from "./platform.js";
+import {expandRegionShorthands} from "./region-counts.js";
 import {
   findConflictBetweenScenarioFields,
+  getDefaultCapiVersion,
   getDefaultControlPlaneMachines,
+  getProviderCapiVersion,
   resolvePriceBookId,
   usesNewOnPremServers
 } from "./scenario.js";
@@ -45,10 +49,10 @@ const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
   {controlPlaneMachines: 3, matchRegionCount: true}, // 7, with 3 machines also for hosted control planes
   {vmManagerScope: "management-cluster"}, // 8, release 0.3.0
   {vmSizes: [ANY_VM_SIZE], tieredRetention: false}, // 9
-  {}, // 10, release 0.4.0: see getVersion10FleetSize() and getVersion10Servers()
+  {}, // 10, release 0.4.0: see getVersion10FleetSize(), getVersion10Servers() and getVersion10Limit()
   {failoverReserve: "spread", minManagementClusters: 1, components: {"nkp-autoscaler": 0}}, // 11
-  {startsOnDelivery: true}, // 12, release 0.5.0
-  {} // 13, release 0.6.0
+  {startsOnDelivery: true, lookahead: "none"}, // 12, release 0.5.0
+  {lookahead: "first-period"} // 13, release 0.6.0: see also getVersion13Reserve() and getVersion13Capi()
 ];
 
 /**
@@ -88,6 +92,36 @@ function getVersion10Servers({hosts, ownHosts = {}}: ScenarioInput): ScenarioInp
   return hosts === "new" && Object.keys(ownHosts).length
     ? {owned: {...NO_HARDWARE, hostList: getHostListKey(ownHosts)}}
     : {};
+}
+
+const MACHINE_LIMIT_ID = "tested/machine";
+const VERSION_10_MACHINE_LIMIT = 20_000;
+const VERSION_10_MACHINES_PER_CLUSTER = 20;
+
+/** Keeps the automatic count of a large fleet. Up to version 10, the benchmarked number of Machines had headroom too. */
+function getVersion10Limit(input: ScenarioInput): ScenarioInput {
+  const {headroomPercent = 20, overrides = {}, classes = [], clusters = 0, ...sized} = expandRegionShorthands(input);
+  const {machines = VERSION_10_MACHINES_PER_CLUSTER * clusters} = classes.length
+    ? sumClustersAndMachinesInProfiles(classes)
+    : sized;
+  const limit = Math.floor((VERSION_10_MACHINE_LIMIT * (100 - headroomPercent)) / 100);
+  return headroomPercent && machines > limit && leavesCountToLimits(input)
+    ? {overrides: {[MACHINE_LIMIT_ID]: limit, ...overrides}}
+    : {};
+}
+
+/** Keeps the reserve of a plan that survives a region. Up to version 13, a management cluster failed over to its peers. */
+function getVersion13Reserve(input: ScenarioInput): ScenarioInput {
+  const {survive, failoverReserve, remoteManagement = true} = input;
+  return survive === "region" && failoverReserve !== "none" && remoteManagement && hasSeveralRegions(input)
+    ? {failoverReserve: "in-region"}
+    : {};
+}
+
+/** Keeps the Cluster API version of an NKP plan. Up to version 13, it followed the provider on every platform. */
+function getVersion13Capi(input: ScenarioInput): ScenarioInput {
+  const capiVersion = getProviderCapiVersion(input);
+  return (input.capiVersion ?? "auto") === "auto" && capiVersion !== getDefaultCapiVersion(input) ? {capiVersion} : {};
 }
 
 /** The version number of the current scenario defaults. New share links and files record it. */
@@ -131,15 +165,27 @@ function reliesOnRegionCount({layout, regions = [], managementTopology}: Scenari
 }
 
 /** Returns whether an automatic failover reserve could now be a standby. Up to version 11, it was always spread. */
-function mayGetStandby({survive, regions = [], regionClusters = {}}: ScenarioInput): boolean {
-  return survive === "management-cluster" && Math.max(regions.length, Object.keys(regionClusters).length) > 1;
+function mayGetStandby(input: ScenarioInput): boolean {
+  return input.survive === "management-cluster" && hasSeveralRegions(input);
+}
+
+function hasSeveralRegions({regions = [], regionClusters = {}}: ScenarioInput): boolean {
+  return Math.max(regions.length, Object.keys(regionClusters).length) > 1;
+}
+
+/** Returns whether looking ahead to the horizon could change the management clusters of a plan with another lookahead. */
+function mayLookFurther(input: ScenarioInput, lookahead: ScenarioInput["lookahead"]): boolean {
+  const {basis = "demand", centraliseMetrics = false} = input;
+  return basis === "demand" && (lookahead === "none" || centraliseMetrics || hasSeveralRegions(input));
 }
 
 /** Returns whether server prices could now raise the management cluster count. Up to version 11, it was the fewest. */
 function mayGetSeveralHubs(input: ScenarioInput): boolean {
-  const {basis = "demand", layout, managementClusters = "auto", pools = []} = input;
-  const isAutomatic = managementClusters === "auto" && layout !== "single" && layout !== "sharded" && !pools.length;
-  return isAutomatic && basis === "demand" && usesNewOnPremServers(input);
+  return leavesCountToLimits(input) && !input.pools?.length && usesNewOnPremServers(input);
+}
+
+function leavesCountToLimits({basis = "demand", layout, managementClusters = "auto"}: ScenarioInput): boolean {
+  return basis === "demand" && managementClusters === "auto" && layout !== "single" && layout !== "sharded";
 }
 
 /**
@@ -175,6 +221,7 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
     vmSizes,
     failoverReserve,
     minManagementClusters,
+    lookahead,
     components,
     ...defaults
   } = retired;
@@ -197,6 +244,7 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
   const scope = vmManagerScope && vmManager && {vmManagerScope};
   const reserve = failoverReserve && mayGetStandby(input) && {failoverReserve};
   const minimum = minManagementClusters && mayGetSeveralHubs({...defaults, ...input}) && {minManagementClusters};
+  const ahead = lookahead && mayLookFurther({...defaults, ...input}, lookahead) && {lookahead};
   const isNkp = resolvePlatformId({...platformDefaults, ...defaults, ...input}) === "nkp";
   const platform = components && isNkp && {components: {...components, ...input.components}};
   const merged = {
@@ -211,11 +259,15 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
     ...scope,
     ...reserve,
     ...minimum,
+    ...ahead,
     ...fleetSize,
     ...(version <= 10 && getVersion10Servers(input)),
     ...input,
+    ...(version <= 10 && getVersion10Limit({...defaults, ...input})),
+    ...(version <= 13 && getVersion13Reserve(input)),
     ...prices,
     ...platform,
+    ...(version <= 13 && getVersion13Capi({...defaults, ...input})),
     ...capi
   };
 

@@ -1,8 +1,9 @@
 // Resolves the platform and the platform components that a scenario selects.
 
+import {capiVersionsByPlatform} from "../catalog/names.js";
 import type {PlatformRow} from "../catalog/platform-schemas.js";
 import {componentIds, getProviderMetadata, type PlatformId, platformIds} from "../catalog/vocabulary.js";
-import type {Scenario} from "./fields.js";
+import {type Scenario, type ScenarioInput, scenarioFields} from "./fields.js";
 
 /**
  * Returns the ID of the scenario's platform. "auto" resolves to the infrastructure provider's own platform in the
@@ -19,6 +20,16 @@ export function resolvePlatformId({
 
   const editionId = `${entered}-${edition}`;
   return platformIds.find((id) => id === editionId) ?? (entered as PlatformId);
+}
+
+/** Returns the Cluster API version that the platform installs itself, or `undefined` if the user installs Cluster API. */
+export function findBundledCapiVersion({
+  platform = scenarioFields.platform.default,
+  provider = scenarioFields.provider.default,
+  edition = scenarioFields.edition.default
+}: Pick<ScenarioInput, "platform" | "provider" | "edition">): Scenario["capiVersion"] | undefined {
+  const versions: Partial<Record<PlatformId, Scenario["capiVersion"]>> = capiVersionsByPlatform;
+  return versions[resolvePlatformId({platform, provider, edition})];
 }
 
 /**

@@ -49,6 +49,17 @@ export const growthPolicyFields = {
     "none"
   )`
     Number of management clusters to start with, including any standby. More are added when the fleet needs them. Without a minimum, the plan starts with the fewest, unless several smaller ones fit on cheaper servers.`,
+  lookahead: defineField(
+    "Layout and sizing",
+    "Lookahead",
+    defineChoiceConstraints(["horizon", "first-period", "none"], {
+      horizon: "Planning horizon",
+      "first-period": "First purchase period",
+      none: "None"
+    }),
+    "horizon"
+  )`
+    How much growth the first management clusters allow for. None counts them for today's fleet, and First purchase period for that period's largest fleet. Planning horizon also avoids migrations: a region that needs a management cluster or Thanos Receive later gets it at the start.`,
   scaleOutAt: defineField(
     "Layout and sizing",
     "Scale-out threshold",
@@ -59,13 +70,14 @@ export const growthPolicyFields = {
   failoverReserve: defineField(
     "Layout and sizing",
     "Failover reserve",
-    defineChoiceConstraints(["auto", "spread", "standby", "none"], {
+    defineChoiceConstraints(["auto", "spread", "in-region", "standby", "none"], {
       auto: "Auto",
       spread: "Spread over all management clusters",
+      "in-region": "Spread within each region",
       standby: "Standby management cluster",
       none: "None"
     }),
     "auto"
   )`
-    Where to keep the capacity that takes over from a failed management cluster. If the plan must survive the loss of a management cluster or a region, Auto spreads it, unless a standby needs fewer or smaller management clusters. A standby serves all regions, so the reserve is spread instead if the plan must survive a region or keep management within a region.`
+    Where to keep the capacity that takes over from a failed management cluster. If the plan must survive the loss of a management cluster or a region, Auto spreads it, unless a standby needs fewer or smaller management clusters. A standby serves all regions, so the reserve is spread instead if the plan must survive a region or keep management within a region. The reserve for a region also covers its management clusters, unless you choose Spread within each region.`
 };

@@ -17,6 +17,7 @@ import {
 } from "./fields.js";
 import {countMachines, expandMachineRatio} from "./machine-ratio.js";
 import {sumClustersAndMachinesInProfiles} from "./parse.js";
+import {findBundledCapiVersion} from "./platform.js";
 import {indexProfileGrowth} from "./profile-growth.js";
 import {coversRegions, expandRegionShorthands, findRegionSettingProblem} from "./region-counts.js";
 import {listFleetPriceBookIds, listWorkloadClouds, normalizeRegionProviders} from "./region-providers.js";
@@ -100,23 +101,22 @@ export const usesBareMetalNodes = ({
   bareMetal && priceBook === "onprem" && hosts === "new";
 
 /** Replaces "auto" with a concrete Cluster API version, price book and choice of existing or new hosts. */
-function resolveDerivedChoices({
-  provider = scenarioFields.provider.default,
-  providerVersion = scenarioFields.providerVersion.default,
-  capiVersion,
-  priceBook,
-  hosts,
-  ownHosts,
-  free = {},
-  vmSizes
-}: ScenarioInput) {
+function resolveDerivedChoices(input: ScenarioInput) {
+  const {
+    provider = scenarioFields.provider.default,
+    capiVersion,
+    priceBook,
+    hosts,
+    ownHosts,
+    free = {},
+    vmSizes
+  } = input;
   const hasHosts =
     getProviderMetadata(provider).machinesOn === "own-hosts" ||
     Object.keys({...ownHosts, ...free}).length ||
     (vmSizes && hasChargebackPrices(vmSizes));
   return {
-    capiVersion:
-      !capiVersion || capiVersion === "auto" ? getDefaultCapiVersion(provider, providerVersion) : capiVersion,
+    capiVersion: !capiVersion || capiVersion === "auto" ? getDefaultCapiVersion(input) : capiVersion,
     priceBook: !priceBook || priceBook === "auto" ? getProviderPriceBookId(provider) : priceBook,
     hosts: !hosts || hosts === "auto" ? (hasHosts ? "existing" : "new") : hosts
   } satisfies Pick<Scenario, (typeof autoResolvedChoiceFieldKeys)[number]>;
@@ -140,8 +140,8 @@ function fillDefaults(input: ScenarioInput): Record<string, unknown> {
  * recalculated when the fleet or provider changes.
  */
 export function omitFieldsAtDerivedDefaults(planned: ScenarioInput, catalog: Catalog): ScenarioInput {
-  const {clusters, machines, classes, provider, providerVersion} = planned;
-  const derived = resolveDerivedChoices({...(provider && {provider}), ...(providerVersion && {providerVersion})});
+  const {clusters, machines, classes, provider} = planned;
+  const derived = {...resolveDerivedChoices(provider ? {provider} : {}), capiVersion: getDefaultCapiVersion(planned)};
   const derivedKeys: FieldKey[] = autoResolvedChoiceFieldKeys.filter((key) => planned[key] === derived[key]);
   if (planned.controlPlaneMachines === getDefaultControlPlaneMachines(planned))
     derivedKeys.push("controlPlaneMachines");
@@ -364,6 +364,7 @@ export function pickNonDefaultFields(input: ScenarioInput, catalog: Catalog): Sc
       return scenario.mode === "milestones" || scenario.clusters !== getDefaultClusterCount(scenario);
     if (key === "controlPlaneMachines") return scenario[key] !== getDefaultControlPlaneMachines(scenario);
     if (key === "purchaseMonths") return scenario[key] !== getDefaultPurchaseMonths(scenario.priceBook);
+    if (key === "capiVersion") return scenario[key] !== getDefaultCapiVersion(scenario);
     if (key === "provider") return scenario[key] !== scenarioFields[key].default;
     return !isDeepEqual(scenario[key], base[key]);
   });
@@ -413,13 +414,23 @@ function findCapiVersionProviderWasBuiltWith(
 /** Cluster API fully maintains its two latest minor versions. Source: Cluster API, versions.md. */
 const maintainedCapiVersions: readonly string[] = capiVersions.slice(-2);
 
+/** Returns the Cluster API version that the platform ships, unless the provider release calls for an older one. */
+export function getDefaultCapiVersion(input: ScenarioInput): CapiVersion {
+  const forProvider = getProviderCapiVersion(input);
+  const bundled = findBundledCapiVersion(input);
+  return bundled && isVersionAtLeast(forProvider, bundled) ? bundled : forProvider;
+}
+
 /**
  * Returns the default Cluster API version for a provider release: the version that it was built with. The latest
  * Cluster API version is used instead in two cases, which is safe because only the provider contract must match:
  * - The build version is unknown.
  * - The release is the provider's latest, but its build version is no longer maintained.
  */
-export function getDefaultCapiVersion(provider: InfrastructureProviderId, version: string): CapiVersion {
+export function getProviderCapiVersion({
+  provider = scenarioFields.provider.default,
+  providerVersion: version = scenarioFields.providerVersion.default
+}: ScenarioInput): CapiVersion {
   const newest = capiVersions[capiVersions.length - 1] as CapiVersion;
   const latestRelease = getProviderMetadata(provider).versions.at(-1);
   const tested = findCapiVersionProviderWasBuiltWith(provider, version === "newest" ? (latestRelease ?? "") : version);

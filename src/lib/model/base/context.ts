@@ -53,6 +53,7 @@ const fleetSettingKeys = [
   "layout",
   "managementClusters",
   "minManagementClusters",
+  "lookahead",
   "scaleOutAt",
   "failoverReserve",
   "rtoMinutes",
@@ -113,7 +114,7 @@ export interface ClusterContext extends FormulaContext<ClusterSettingKey> {
 export interface SizingContext extends ClusterContext {
   readonly scenario: Scenario;
   readonly input: (key: FieldKey) => ModelValue;
-  /** Whether Headroom set the minimum management cluster count, so that the plan lasts its first purchase period. */
+  /** Whether Headroom set the minimum management cluster count, in view of the fleet's growth. */
   readonly coversGrowth?: boolean;
 }
 
@@ -406,6 +407,8 @@ export interface ManagementClusterFleetShare extends ClusterAndMachineCounts {
   /** The ID of the management cluster, such as "mc1". */
   readonly id: string;
   readonly region: string;
+  /** It is set if the management cluster runs Thanos Receive even while a Prometheus pair could hold its series. */
+  readonly hasReceive?: true;
 }
 
 type LoadUnit = (typeof scalingUnitIds)[number];

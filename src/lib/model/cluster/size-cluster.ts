@@ -198,6 +198,7 @@ function groupEqualShares(fleetShares: readonly ManagementClusterFleetShare[], c
       ({first, choices: other}) =>
         isEqual(first.clusters, share.clusters) &&
         isEqual(first.machines, share.machines) &&
+        first.hasReceive === share.hasReceive &&
         (other === choices || JSON.stringify(other) === JSON.stringify(choices))
     );
     if (equal) equal.indexes.push(index);

@@ -6,7 +6,7 @@ import type {TraceableBomLine} from "../base/bill.js";
 import {createSizingContext, type SizingContext} from "../base/context.js";
 import type {TraceableManagementClusterDemand} from "../demand/demand.js";
 import {countHostedControlPlanes, getHostedControlPlaneRequirement} from "../demand/hosted-control-planes.js";
-import {exceedsPrometheusPair} from "../demand/thanos-receive.js";
+import {runsReceive} from "../demand/thanos-receive.js";
 import {
   attributeCostToBomLine,
   findPriceTiers,
@@ -85,7 +85,7 @@ function listMetricsEndpoints(
   if (!includesBomTier(bill, "thanos")) return endpoints;
 
   // Thanos Receive is queried through one querier, and a Prometheus pair through the sidecar of each replica.
-  if (exceedsPrometheusPair(load.series.likely, context)) {
+  if (runsReceive(load, context)) {
     const count = createValueCitingScenarioField(
       "centraliseMetrics",
       "Queriers of Thanos Receive",

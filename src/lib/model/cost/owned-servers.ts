@@ -44,7 +44,7 @@ function merge(servers: readonly OwnedHosts[]): OwnedHosts[] {
 const MIN_USABLE = {cores: 2, memoryGiB: 8};
 
 /** Lists the usable servers that the user has in a region, besides those of the model that the plan buys. */
-export function listOtherServers(region: string, bought: string, pricing: PricingContext): OwnedServers[] {
+export function listOtherServers(region: string, bought: string | undefined, pricing: PricingContext): OwnedServers[] {
   return listOwnedServers(pricing.scenario).flatMap(({region: at, model = "", count = 0}) => {
     if (at !== region || model === bought) return [];
     const {watts: _, ...size} = evaluateAsNumbers(() => computeHostCapacityAndWatts(pricing, model, true));

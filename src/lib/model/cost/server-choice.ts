@@ -66,7 +66,7 @@ export function chooseServerModel(machines: readonly TraceableBomLine[], pricing
       ...(first ? [{start: 0, end: 0, lines: today}] : []),
       {start: 0, end: terms.lifetime, lines: first?.lines ?? today}
     ];
-    return findCheapestWithOwned([offer], {...terms, loads, rules, pricing}).hasDrives;
+    return findCheapestWithOwned([[offer]], {...terms, loads, rules, pricing}).hasDrives;
   });
   return {size, hasDrives};
 }
@@ -113,7 +113,7 @@ export function computeServerTco(model: string, pricing: PricingContext): number
     rules: getServerPlacementRules(pricing),
     pricing
   };
-  return findCheapestWithOwned(listOffers(pricing, [model]).flat(), problem).tco;
+  return findCheapestWithOwned(listOffers(pricing, [model]), problem).tco;
 }
 
 function chooseForForecast(today: LinesByRegion, pricing: PricingContext): string {
@@ -132,13 +132,8 @@ function chooseForForecast(today: LinesByRegion, pricing: PricingContext): strin
   // A server must hold every VM through the horizon, or else for as many periods as possible.
   for (const count of range(all.length, 0, -1)) {
     const problem = {...terms, loads: all.slice(0, count), rules, pricing};
-    const fitting = listFitting(models, problem.loads, pricing);
-    const best = fitting.length ? [findCheapest(fitting, problem).model] : [];
-    if (best[0] !== undefined && !owned.length) return best[0];
-
-    // An owner buys more of the same or switches to the best model, instead of filling each gap with a different one.
-    const finalists = [...owned, ...best].flatMap((model) => listFitting([model], problem.loads, pricing).flat());
-    if (finalists.length) return findCheapestWithOwned(finalists, problem).model;
+    const fitting = listFitting([...new Set([...models, ...owned])], problem.loads, pricing);
+    if (fitting.length) return findCheapestWithOwned(fitting, problem).model;
   }
 
   // No server holds the largest VM, so the plan gets the largest server and reports the shortage.

@@ -2,6 +2,7 @@
 
 import {cross, least, max, sort, sum} from "d3-array";
 import {formula} from "../../common/engine/formula.js";
+import {memoize} from "../../common/engine/memoize.js";
 import {evaluateAsNumbers, type ModelValuesAsNumbers} from "../../common/engine/value.js";
 import type {OwnedHosts} from "../../inputs/scenario/approval.js";
 import {findChosenServerCount} from "../../inputs/scenario/server-spec.js";
@@ -12,7 +13,7 @@ import {
   type IdenticalVmGroup,
   sumVmResource
 } from "../nodes/bin-packing.js";
-import {countBeside} from "../nodes/mixed-servers.js";
+import {countBeside, countLowerBoundBeside} from "../nodes/mixed-servers.js";
 import {computeServerLowerBound, countServers, type ServerPlacementRules} from "../nodes/server-packing.js";
 import {
   convertBomLineToVmGroup,
@@ -77,13 +78,15 @@ export function describeOffer(model: string, rates: RateContext) {
   };
 }
 
+const getCosts = memoize(
+  (model: string, rates: RateContext): Costs => evaluateAsNumbers(() => describeOffer(model, rates))
+);
+
 interface Outcome {
   readonly model: string;
   readonly hasDrives: boolean;
   /** The number of servers that today's VMs need beyond the user's count. */
   readonly missing: number;
-  /** The part of `tco` that is spent on equipment. */
-  readonly purchases: number;
   readonly tco: number;
 }
 
@@ -153,35 +156,79 @@ export function findCheapest(shapes: readonly Shape[], problem: Problem): Outcom
   return best as Outcome;
 }
 
-/** Finds the offer with the smallest purchases next to the servers that the user has, so that more never cost more. */
-export function findCheapestWithOwned(offers: readonly Offer[], problem: Problem): Outcome {
-  const {pricing, rules} = problem;
-  const {scenario} = pricing;
-  if (!listOwnedServers(scenario).length || !offers.every(hasCapacity))
-    return findCheapest(
-      offers.map((offer) => [offer]),
-      problem
-    );
+/** The user's own model is kept unless another lowers the TCO by this fraction, because a mix is harder to operate. */
+const MIN_SWITCH_SAVING = 0.05;
 
-  const outcomes = offers.map((offer) => {
-    const vms = listVms(offer, problem);
-    const options = listDriveOptions(vms).map((hasDrives) => {
-      const regions = scenario.regions.map(({name}, index): RegionNeeds => {
-        const others = listOtherServers(name, offer.model, pricing);
-        const needs = (vms[index] ?? []).map((load) => {
-          const placed = hasDrives ? load : load.map((vm) => ({...vm, diskGB: vm.diskGB + vm.drivesGB, drivesGB: 0}));
-          return {
-            servers: load.length && countBeside(others, placed, offer.setting.host, rules),
-            objectGB: sumVmResource(load, "drivesGB")
-          };
-        });
-        return {needs, others};
-      });
-      return computeTco(offer, hasDrives, regions, problem, listOwnedServers(scenario));
-    });
-    return least(options, compareOutcomes) as Outcome;
+/** Finds the offer with the lowest TCO next to the servers that the user has. At nearly the same TCO, it is one of those. */
+export function findCheapestWithOwned(shapes: readonly Shape[], problem: Problem): Outcome {
+  const {pricing} = problem;
+  const owned = listOwnedServers(pricing.scenario);
+  const usable = shapes.flat().filter(hasCapacity);
+  if (!owned.length || !usable.length) return findCheapest(shapes, problem);
+
+  const isOwned = ({model}: Offer) => owned.some((servers) => (servers.model ?? "") === model);
+  let best = least(
+    usable.filter(isOwned).map((offer) => assessBesideOwned(offer, problem, owned, countBeside)),
+    compareOutcomes
+  );
+
+  // The forecast's TCO also includes the servers that are already paid for.
+  const ownedUsd = sum(owned, ({model = "", count = 0}) => count * getCosts(model, pricing).usd);
+  let toBeat = best && {...best, tco: best.tco - MIN_SWITCH_SAVING * (best.tco + ownedUsd)};
+  const beats = (outcome: Outcome) => !toBeat || compareOutcomes(outcome, toBeat) < 0;
+
+  // Packing is slow, so an offer is packed only if its lowest possible TCO could beat the best one so far.
+  const getBound = (offer: Offer) => assessBesideOwned(offer, problem, owned, countLowerBoundBeside);
+  const candidates = shapes.flatMap((shape) => {
+    const offers = shape.filter((offer) => hasCapacity(offer) && !isOwned(offer));
+    const cheapest = least(offers, ({monthlyUsd}) => monthlyUsd);
+    if (!cheapest || !beats(getBound(withAnyDisk(cheapest)))) return [];
+    return offers.map((offer) => ({offer, bound: getBound(offer)}));
   });
-  return least(outcomes, (a, b) => a.missing - b.missing || a.purchases - b.purchases || a.tco - b.tco) as Outcome;
+
+  for (const {offer, bound} of sort(candidates, (a, b) => compareOutcomes(a.bound, b.bound))) {
+    if (!beats(bound)) break;
+    const outcome = assessBesideOwned(offer, problem, owned, countBeside);
+    if (beats(outcome)) best = toBeat = outcome;
+  }
+  return best as Outcome;
+}
+
+const withAnyDisk = ({setting, ...offer}: Offer): Offer => ({
+  ...offer,
+  setting: {...setting, host: {...setting.host, diskGB: Number.MAX_SAFE_INTEGER}}
+});
+
+/** Lists the usable servers that the user has in each region. */
+const listOwnedByRegion = memoize((pricing: PricingContext) =>
+  pricing.scenario.regions.map(({name}) => listOtherServers(name, undefined, pricing))
+);
+
+/** Prices an offer next to the user's servers, with or without hard drives, whichever costs less. */
+function assessBesideOwned(
+  offer: Offer,
+  problem: Problem,
+  owned: readonly OwnedHosts[],
+  count: typeof countBeside
+): Outcome {
+  const {pricing, rules} = problem;
+  const vms = listVms(offer, problem);
+  const others = listOwnedByRegion(pricing).map((owned) => owned.filter(({model}) => model !== offer.model));
+
+  const options = listDriveOptions(vms).map((hasDrives) => {
+    const regions = others.map((inRegion, index): RegionNeeds => {
+      const needs = (vms[index] ?? []).map((load) => {
+        const placed = hasDrives ? load : load.map((vm) => ({...vm, diskGB: vm.diskGB + vm.drivesGB, drivesGB: 0}));
+        return {
+          servers: load.length && count(inRegion, placed, offer.setting.host, rules),
+          objectGB: sumVmResource(load, "drivesGB")
+        };
+      });
+      return {needs, others: inRegion};
+    });
+    return computeTco(offer, hasDrives, regions, problem, owned);
+  });
+  return least(options, compareOutcomes) as Outcome;
 }
 
 /** What a region needs of one offer under each load, and its servers of other models. */
@@ -202,7 +249,6 @@ function computeTco(
   const {scenario} = pricing;
   const horizon = loads.at(-1)?.end ?? 0;
 
-  let purchases = 0;
   const cost = (counts: readonly number[], initial: number, {usd, monthlyUsd}: Costs) => {
     let held = initial;
     return sum(loads, ({start, end}, index) => {
@@ -210,8 +256,7 @@ function computeTco(
       const added = Math.max(0, count - held);
       const paid = added * usd * Math.max(1, Math.ceil((horizon - start) / lifetime));
       held += added;
-      purchases += paid;
-      return paid + count * (monthlyUsd - usd / lifetime) * (end - start);
+      return paid + held * (monthlyUsd - usd / lifetime) * (end - start);
     });
   };
 
@@ -238,12 +283,12 @@ function computeTco(
       cost(
         loads.map(() => hosts),
         hosts,
-        evaluateAsNumbers(() => describeOffer(model, pricing))
+        getCosts(model, pricing)
       )
     );
     return cost(servers, held.servers, offer) + cost(withDrives, held.drives, drives) + otherUsd;
   });
-  return {model: offer.model, hasDrives, missing, purchases, tco};
+  return {model: offer.model, hasDrives, missing, tco};
 }
 
 /** Counts a region's servers of one model and its drives that the user has, or that an earlier period bought. */

@@ -16,7 +16,7 @@ import {includesBomTier} from "../../inputs/tiers/registry.js";
 import {createSizingContext, getLoadCoefficientEstimate, type SizingContext} from "../base/context.js";
 import {findPriceRegion} from "../base/price-regions.js";
 import {estimateMetricSeriesBySource, type TraceableManagementClusterDemand} from "../demand/demand.js";
-import {exceedsPrometheusPair} from "../demand/thanos-receive.js";
+import {runsReceive} from "../demand/thanos-receive.js";
 import {getAssumedManagementNodeCount} from "../nodes/node-groups.js";
 import {listRegionsAcrossEnvironments} from "../placement/placement.js";
 import {
@@ -212,7 +212,7 @@ function listWorkloadTraffic(site: RegionContext): Traffic[] {
     const series = figure("Series from this region's workload clusters", "series")`
       max(0, {stored}${sumStoredSeries(managers)} − {scraped}${sumScrapedSeries(managers, site)})
       × {clusters}${clusters} / max(1, {all managed clusters}${count(`managed from ${to}`, managed)})`;
-    const usesReceive = managers.some((manager) => exceedsPrometheusPair(manager.series.likely, site.context));
+    const usesReceive = managers.some((manager) => runsReceive(manager, site.context));
     const bytes = getTrafficCostParameterRange("bytes-per-remote-write", site);
     const allCopies = computeSampleTraffic("Samples written", series, bytes, site);
     // An agent writes to every Prometheus replica, but only once to Thanos Receive, whose routers make the copies.

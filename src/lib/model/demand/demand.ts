@@ -157,6 +157,7 @@ export function estimateManagementClusterDemand(
   const {pods, sizes} = estimateControllerPodResources(objectLoad, context);
   const {pools, ...counts} = load;
   const machines = {prismVms: createExactLowLikelyHigh(load.machines), ...(pools && {pools})};
+  const ingestion = fleetShare.hasReceive && {hasReceive: fleetShare.hasReceive};
   const metrics = estimateMonitoringDemand(objectLoad, nodes, context);
 
   // Object.assign is much faster than spreading this many fields.
@@ -165,7 +166,8 @@ export function estimateManagementClusterDemand(
     estimateControlPlaneDemand(objectLoad, nodes, context),
     sizes,
     metrics,
-    machines
+    machines,
+    ingestion
   );
 
   const activity = lazy(() => estimateControllerReconcileAndApiLoad(pods, objectLoad, context));

@@ -1,6 +1,7 @@
 // Sizes Thanos Receive, which ingests a management cluster's centralized metrics once they outgrow one Prometheus pair.
 // Routers write each series to several ingesters, and the ingesters upload their blocks to object storage.
 
+import type {LowLikelyHigh} from "../../common/engine/estimates.js";
 import {formula} from "../../common/engine/formula.js";
 import {
   branchOnModelValues,
@@ -31,6 +32,14 @@ export function exceedsPrometheusPair(series: ModelValue, context: SizingParamet
       rule("thanos-stream-series")
     )
   );
+}
+
+/** Returns whether a management cluster ingests its centralized metrics with Thanos Receive. */
+export function runsReceive(
+  {series, hasReceive}: {readonly series: LowLikelyHigh<ModelValue>; readonly hasReceive?: true},
+  context: SizingParameterGetters
+): boolean {
+  return (hasReceive && context.scenario.centraliseMetrics === true) || exceedsPrometheusPair(series.likely, context);
 }
 
 function countSeriesInMemory(series: ModelValue, {input}: SizingParameterGetters): ModelValue {

@@ -75,8 +75,8 @@ export interface DesignConstraints {
   /** The management clusters to plan for, even if the fleet needs more. */
   readonly placement?: readonly SubfleetPlacement[] | undefined;
   /**
-   * The fewest management clusters of each subfleet, by name. By default, a new automatic plan has those that its first
-   * purchase period needs. Pass `{}` to plan for the fleet alone.
+   * The fewest management clusters of each subfleet, by name. By default, a new automatic plan has those that its
+   * growth calls for. Pass `{}` to plan for the fleet alone.
    */
   readonly minCounts?: Readonly<Record<string, number>> | undefined;
   /** The hosts to evaluate the VMs against. By default, they are the fewest that carry them. Prices do not change. */

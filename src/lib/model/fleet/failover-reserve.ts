@@ -10,7 +10,7 @@ import type {ClusterAndMachineCounts, ManagementClusterFleetShare, SizingContext
 import type {RegionClusterAndMachineCounts} from "../base/region-loads.js";
 import {distributeFleetAcrossRegions, listRegionsByLoad} from "../base/region-loads.js";
 import {type SizedManagementCluster, sizeManagementClusters} from "../cluster/size-cluster.js";
-import {failsOverWithinRegion, resolveFailoverReserve} from "../placement/failover-policy.js";
+import {failsOverToOtherRegions, failsOverWithinRegion, resolveFailoverReserve} from "../placement/failover-policy.js";
 import {assignManagingRegionToEachRegion} from "../placement/managing-regions.js";
 import type {ManagementClusterPlacement, RegionManagementAssignment} from "../placement/placement.js";
 
@@ -55,13 +55,15 @@ function spreadReserve(
   const afterRegionLosses = regions
     .filter((region) => isRegionLossCovered(region, context.scenario))
     .map((lost) => divideFleetWithoutRegion(lost, regions, context));
+  const hosting = shares.map(({region}) => region);
 
   return regions.flatMap((region) => {
     const peers = shares.filter((share) => share.region === region.name);
     if (!peers.length) return [];
 
+    const takesOverFromPeer = peers.length > 1 && !failsOverToOtherRegions(region.name, hosting, context.scenario);
     const loads = [
-      peers.length > 1 ? divideAfterLosingOne(region, regions) : (peers[0] as ClusterAndMachineCounts),
+      takesOverFromPeer ? divideAfterLosingOne(region, regions) : (peers[0] as ClusterAndMachineCounts),
       ...afterRegionLosses.flatMap((byRegion) => byRegion.get(region.name) ?? [])
     ];
     const largest = takeLargest(loads, `per management cluster in ${region.name}`);

@@ -28,13 +28,13 @@ import {
 } from "../design/design.js";
 import {type Evaluation, evaluate} from "../evaluation/evaluate.js";
 import {clusterPoolRoles} from "../nodes/cluster-choices.js";
-import {listExistingNodeGroups} from "../nodes/existing-nodes.js";
 import {buildGlobalPool} from "../nodes/global-pools.js";
-import {findPeak, findPeriodEnd, resolveGrowth} from "./calendar.js";
 import {carryOverBucket, carryOverGlobalTier} from "./carry-over.js";
+import type {NamedSubfleet} from "./cluster-count.js";
 import {buildGlobalTierStandby} from "./failover-reserve.js";
+import {findCountedFleet, findLargestFleet, opensRegionsEarly} from "./lookahead.js";
 import {findInstalledDesign} from "./owned-pools.js";
-import {isFleetSmallerOrEqual, withFleetSize} from "./projection.js";
+import {isFleetSmallerOrEqual} from "./projection.js";
 import {restoreDesign} from "./recorded-design.js";
 import {
   type AllSizedManagementClusters,
@@ -69,7 +69,7 @@ export function resolveDesign(scenario: Scenario, catalog: Catalog, given: Desig
   if (!recorded)
     return resolveUnder(context, {
       ...given,
-      minCounts: given.minCounts ?? (given.placement ? undefined : countForFirstPeriod(scenario, catalog)),
+      minCounts: given.minCounts ?? (given.placement ? undefined : countStartingClusters(scenario, catalog).minCounts),
       deployed: keepsExistingNodes(scenario) ? findInstalledDesign(context) : undefined
     });
 
@@ -77,38 +77,38 @@ export function resolveDesign(scenario: Scenario, catalog: Catalog, given: Desig
   return resolveUnder(context, {...given, deployed: recorded, ...(keepsPlacement && {placement: recorded.subfleets})});
 }
 
+/** The management clusters that a new plan starts with, in view of its growth. */
+interface StartingCounts {
+  readonly minCounts: DesignConstraints["minCounts"];
+  /** Whether the counts include a management cluster that its region needs only after the first purchase period. */
+  readonly opensRegions: boolean;
+}
+
 /**
- * Returns the fleet that decides the number of management clusters. For a new automatic plan, it is the largest of the
- * first purchase period. Otherwise it is the scenario itself.
+ * Counts the management clusters that each subfleet needs at the peak of the first purchase period. A region that gets
+ * its first one later gets it now, because its workload clusters would otherwise have to move.
  */
-export function findCountedFleet(scenario: Scenario, catalog: Catalog): Scenario {
-  if (!hasAutomaticCount(scenario)) return scenario;
-
-  const growth = resolveGrowth(scenario, catalog);
-  const peak = findPeak(0, findPeriodEnd(0, growth), growth);
-  return isFleetSmallerOrEqual(peak, scenario) ? scenario : withFleetSize(scenario, peak);
-}
-
-/** Returns whether Headroom is free to choose the number of management clusters. */
-export function hasAutomaticCount(scenario: Scenario): boolean {
-  const {basis, layout, managementClusters, minManagementClusters} = scenario;
-  const isChosen =
-    layout === "single" || layout === "sharded" || managementClusters !== "auto" || minManagementClusters !== "none";
-  return basis === "demand" && !isChosen && !hasBuiltClusters(scenario);
-}
-
-/** Returns whether management clusters are already running or approved. */
-export const hasBuiltClusters = (scenario: Scenario): boolean =>
-  Boolean(listExistingNodeGroups(scenario).length || getOwnedHardware(scenario)?.clusters.length);
-
-/** Counts each subfleet's management clusters at the peak of the first purchase period, if a new plan starts with them. */
-const countForFirstPeriod = memoize((scenario: Scenario, catalog: Catalog): DesignConstraints["minCounts"] => {
-  const counted = findCountedFleet(scenario, catalog);
-  if (counted === scenario) return undefined;
+export const countStartingClusters = memoize((scenario: Scenario, catalog: Catalog): StartingCounts => {
+  const first = findCountedFleet(scenario, catalog);
+  const getLast = () => (opensRegionsEarly(scenario) ? findLargestFleet("horizon", scenario, catalog) : scenario);
+  if (first === scenario && getLast() === scenario) return {minCounts: undefined, opensRegions: false};
 
   return evaluateAsNumbers(() => {
-    const {subfleets} = resolveDesign(counted, catalog, {minCounts: {}}).managed;
-    return Object.fromEntries(subfleets.map(({name, parts}) => [name, parts.length]));
+    const solve = (fleet: Scenario) => resolveDesign(fleet, catalog, {minCounts: {}}).managed.subfleets;
+    const final = lazy(() => (isFleetSmallerOrEqual(getLast(), first) ? [] : solve(getLast())));
+    const countRegions = (subfleet?: NamedSubfleet) => new Set(subfleet?.parts.map(({region}) => region)).size;
+
+    // Every region gets one management cluster before any gets another, so a count is enough to place them.
+    const counts = solve(first).map((subfleet) => {
+      const {name, parts, management} = subfleet;
+      const opened = countRegions(subfleet);
+      const needed = opened < management.regions.length ? countRegions(final().find((last) => last.name === name)) : 0;
+      return {name, count: parts.length, added: Math.max(0, needed - opened)};
+    });
+    return {
+      minCounts: Object.fromEntries(counts.map(({name, count, added}) => [name, count + added])),
+      opensRegions: counts.some(({added}) => added > 0)
+    };
   });
 });
 

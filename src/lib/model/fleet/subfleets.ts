@@ -41,6 +41,7 @@ import {
   sizeWithPlacement,
   withScenarioOverrides
 } from "./cluster-count.js";
+import {startWithReceive} from "./early-receive.js";
 import {sizeWithCheaperReserve, withAutomaticStandby} from "./reserve-choice.js";
 
 /** All sized management clusters of a fleet, numbered consecutively across its environments. */
@@ -67,7 +68,7 @@ export function sizeAllManagementClusters(
   const definitions = splitIntoSubfleets(context);
   const solved = placement
     ? definitions.map((subfleet) => sizeInPlace(subfleet, placement))
-    : solveFleet(definitions, scenario, constraints);
+    : startWithReceive(solveFleet(definitions, scenario, constraints), definitions, context, constraints);
   const subfleets = solved.map((subfleet, index) =>
     carryOverClusters({...subfleet, name: definitions[index]?.name ?? ""}, constraints)
   );

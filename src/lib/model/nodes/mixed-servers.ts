@@ -1,6 +1,6 @@
 // Counts the servers of one model that a region needs, next to servers of other models that the user has.
 
-import {bisector, range, sort, sum} from "d3-array";
+import {bisector, max, range, sort, sum} from "d3-array";
 import {
   canFitVmsOnHosts,
   type HostResourceAmounts,
@@ -22,6 +22,26 @@ export function countBeside(
 
   const fits = (hosts: number) => Number(canCarry(vms, [{...host, hosts}, ...others], rules));
   return bisector(fits).left(range(alone), 1);
+}
+
+/** Returns at most what `countBeside()` does. It is fast, because it compares only the totals of each resource. */
+export function countLowerBoundBeside(
+  others: readonly IdenticalHostGroup[],
+  vms: readonly IdenticalVmGroup[],
+  host: HostResourceAmounts,
+  {spares}: ServerPlacementRules
+): number {
+  const counts = (["cores", "memoryGiB", "diskGB"] as const).map((resource) => {
+    // A bare-metal node can run on a server that is smaller than `host`.
+    const load = sum(vms, (vm) => vm.count * (resource === "diskGB" ? vm.diskGB : (vm.bareMetal ?? vm)[resource]));
+    const lacking = load - sum(others, (size) => size.hosts * size[resource]) - 1e-6;
+    const largest = spares && (max(others, (size) => size[resource]) ?? 0);
+    if (lacking + largest <= 0) return 0;
+
+    // The server that is down is the largest, whether it is old or new.
+    return Math.ceil((lacking + (spares && Math.max(largest, host[resource]))) / host[resource]);
+  });
+  return Math.max(...counts);
 }
 
 /** Sums a resource over servers of several sizes, without the `spares` that have the most of it. */

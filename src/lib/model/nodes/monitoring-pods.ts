@@ -12,7 +12,7 @@ import type {TraceableManagementClusterDemand} from "../demand/demand.js";
 import type {PlatformWithEnabledComponents} from "../demand/platform.js";
 import {getComponentResourceRequestsAtIdle} from "../demand/platform.js";
 import {estimateLargestPrometheusSeriesCount} from "../demand/thanos-blocks.js";
-import {exceedsPrometheusPair} from "../demand/thanos-receive.js";
+import {exceedsPrometheusPair, runsReceive} from "../demand/thanos-receive.js";
 import {lowerTargetForHeadroom} from "./margins.js";
 import type {PodGroup} from "./pods.js";
 import type {ReceiveDemand} from "./receive-pods.js";
@@ -36,7 +36,7 @@ export function listMonitoringPods(demand: MetricsDemand, isDedicated: boolean, 
       memoryGiB: figure("kube-state-metrics memory", "GiB")`{memory}${demand.stateMetricsMemoryGB} GB in GiB`
     }
   };
-  const pods = exceedsPrometheusPair(demand.series.likely, context)
+  const pods = runsReceive(demand, context)
     ? listReceivePods(demand, isDedicated, context)
     : [describePrometheusPair(demand, isDedicated, context)];
   const targetPercent = getPrometheusTargets(context);

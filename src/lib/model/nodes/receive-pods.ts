@@ -23,7 +23,7 @@ export type ReceiveComponent = "prometheus" | "ingester" | "router" | "site-quer
 
 export type ReceiveDemand = Pick<
   TraceableManagementClusterDemand,
-  "series" | "capiSeries" | "prometheusCores" | "prometheusDiskGB"
+  "series" | "hasReceive" | "capiSeries" | "prometheusCores" | "prometheusDiskGB"
 >;
 
 /** Sizes Thanos Receive for the workload clusters' series, and Prometheus for the management cluster's own. */

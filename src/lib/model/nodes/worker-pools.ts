@@ -9,7 +9,7 @@ import type {BomLineHardware, BomLineIdentity} from "../base/bill.js";
 import type {ClusterContext} from "../base/context.js";
 import type {TraceableManagementClusterDemand} from "../demand/demand.js";
 import {getPlatformWithEnabledComponents, PLATFORMS_FILE} from "../demand/platform.js";
-import {exceedsPrometheusPair} from "../demand/thanos-receive.js";
+import {runsReceive} from "../demand/thanos-receive.js";
 import type {ClusterSizingInput} from "./cluster-choices.js";
 import {CALCULATED, getPoolConstraint, hasLockedPools} from "./cluster-choices.js";
 import {findDedicatedTiers} from "./dedicated-nodes.js";
@@ -30,6 +30,7 @@ import {
   hasVendorRecommendedNodeSize,
   lookUpVendorRecommendedNodeSize
 } from "./vendor-sizes.js";
+import {getZonesToSurvive} from "./zone-failure.js";
 
 const workerPoolNames: Readonly<Partial<Record<BomComponentRole, string>>> = {
   observability: "Prometheus",
@@ -40,8 +41,8 @@ const workerPoolNames: Readonly<Partial<Record<BomComponentRole, string>>> = {
 /** Returns the name and the source of a calculated worker pool. */
 export function identifyWorkerPool(role: BomComponentRole, {demand, context}: ClusterSizingInput): BomLineIdentity {
   const platform = getPlatformWithEnabledComponents(context);
-  const runsReceive = role === "observability" && exceedsPrometheusPair(demand.series.likely, context);
-  const component = runsReceive ? "Thanos Receive and Prometheus" : (workerPoolNames[role] ?? "Platform workers");
+  const isReceive = role === "observability" && runsReceive(demand, context);
+  const component = isReceive ? "Thanos Receive and Prometheus" : (workerPoolNames[role] ?? "Platform workers");
   const identity = {...CALCULATED, role, component, hostsEtcd: false};
   return role === "platform" && hasVendorRecommendedNodeSize(platform, role, context)
     ? {...identity, component: `${platform.row.label} workers`, source: platform.row.source}
@@ -98,7 +99,7 @@ export function getWorkerPoolRules(
   const maxSize = {vcpu: rule("metrics-node-vcpu"), memoryGiB: rule("node-memory-cap")};
   const growing = {minNodes: minimum.nodes, minSize: minimum, maxSize};
   if (role === "observability") {
-    const ingesterNode = exceedsPrometheusPair(demand.series.likely, context) && {
+    const ingesterNode = runsReceive(demand, context) && {
       maxSize: {vcpu: rule("receive-node-vcpu"), memoryGiB: rule("thanos-memory-cap")}
     };
     return {...growing, minNodes: rule("prometheus-replicas"), ...ingesterNode};
@@ -147,7 +148,9 @@ export function withHostingPool(pools: PoolRoles, input: ClusterSizingInput): Po
 export function buildHostingPool(input: ClusterSizingInput): BomLineHardware | undefined {
   const reference = getHostingReference(input.demand, input.context);
   if (!reference || !hasHostingPool(input)) return undefined;
-  if (!input.choices.pools[reference.role] && !getNodeCatalog(input.context).sizes) return reference;
+  // The reference allows for one failed node, and a zone can hold more.
+  const isFreelySized = !getNodeCatalog(input.context).sizes && getZonesToSurvive(input.context) === undefined;
+  if (!input.choices.pools[reference.role] && isFreelySized) return reference;
 
   const minNodes = input.context.rule("controller-nodes");
   return buildWorkerPool(reference, [reference], input, {...reference, minNodes});

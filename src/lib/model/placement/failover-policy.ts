@@ -3,7 +3,7 @@
 import type {Scenario} from "../../inputs/scenario/fields.js";
 
 /** Where the capacity for failover is kept: in every management cluster, in one idle management cluster, or nowhere. */
-export type FailoverReserve = Exclude<Scenario["failoverReserve"], "auto">;
+export type FailoverReserve = Exclude<Scenario["failoverReserve"], "auto" | "in-region">;
 
 /** Returns whether the scenario requires other management clusters to take over from a failed one. */
 export function requiresFailover({survive}: Pick<Scenario, "survive">): boolean {
@@ -14,6 +14,7 @@ export function requiresFailover({survive}: Pick<Scenario, "survive">): boolean 
 export function resolveFailoverReserve(scenario: Scenario): FailoverReserve {
   const {failoverReserve, survive, regions} = scenario;
   if (failoverReserve === "auto") return requiresFailover(scenario) ? "spread" : "none";
+  if (failoverReserve === "in-region") return "spread";
   if (failoverReserve !== "standby") return failoverReserve;
 
   const needsSeveralStandbys = survive === "region" || regions.some(({name}) => failsOverWithinRegion(name, scenario));
@@ -23,6 +24,18 @@ export function resolveFailoverReserve(scenario: Scenario): FailoverReserve {
 /** Returns whether a region's workload clusters must not be taken over by a management cluster in another region. */
 export function failsOverWithinRegion(region: string, {regions, residency, remoteManagement}: Scenario): boolean {
   return regions.length > 1 && (!remoteManagement || residency.includes(region));
+}
+
+/**
+ * Returns whether other regions take over from a failed management cluster, even if its own region has more. They have
+ * the reserve for the whole region, so its peers need none for that.
+ *
+ * @param hosting the regions that have management clusters for the same environment
+ */
+export function failsOverToOtherRegions(region: string, hosting: readonly string[], scenario: Scenario): boolean {
+  const {survive, failoverReserve} = scenario;
+  const hasRegionReserve = survive === "region" && failoverReserve !== "none" && failoverReserve !== "in-region";
+  return hasRegionReserve && !failsOverWithinRegion(region, scenario) && hosting.some((other) => other !== region);
 }
 
 /** Returns whether the node pools are sized for the loss of a zone. The NKP scaling guide's fixed sizes are not. */

@@ -87,6 +87,8 @@ export interface RegionManagementAssignment extends RegionClusterAndMachineCount
   readonly hasStandby?: boolean;
   /** The workload clusters that each management cluster kept when others were added. It is absent for an even split. */
   readonly retained?: readonly number[];
+  /** It is set if the region's management clusters run Thanos Receive even while a Prometheus pair would do. */
+  readonly hasReceive?: true;
 }
 
 /** Returns whether a placement has a standby management cluster in any environment. */
@@ -307,7 +309,7 @@ function applyGrowthPolicy(minimum: ModelValue, layout: ManagementClusterLayoutI
     );
   if (minManagementClusters !== "none") {
     const [field, label] = context.coversGrowth
-      ? (["purchaseMonths", "Management clusters planned for the first purchase period"] as const)
+      ? (["lookahead", "Management clusters planned for growth"] as const)
       : (["minManagementClusters", "Minimum management clusters"] as const);
     raiseTo(cite(field, label, "clusters", minManagementClusters));
   }
@@ -497,7 +499,8 @@ export function splitFleetAmongManagementClusters({
         region: region.name,
         clusters: divideEvenly(`Workload clusters managed by ${id}`, "clusters", clusters),
         machines: divideEvenly(`Machines managed by ${id}`, "machines", machines),
-        ...uneven?.[index]
+        ...uneven?.[index],
+        ...(region.hasReceive && {hasReceive: region.hasReceive})
       };
     });
   };
@@ -623,7 +626,8 @@ export function keepManagementClustersInPlace(
       machines,
       managedFrom: findManager(name) ?? regions[managingIndexes[index] ?? index]?.name ?? name,
       ...(retained[index]?.some(Boolean) && {retained: retained[index]}),
-      ...(index === standbyIndex && {hasStandby: true})
+      ...(index === standbyIndex && {hasStandby: true}),
+      ...(placed.some((cluster) => cluster.region === name && cluster.hasReceive) && {hasReceive: true as const})
     })),
     raised: false,
     shards: countShards(layout, context)

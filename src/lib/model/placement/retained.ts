@@ -12,11 +12,18 @@ export interface PlacedCluster {
   readonly retained?: number;
   /** The other regions that it keeps managing. */
   readonly remoteRegions?: readonly string[];
+  /** It is set if its region's management clusters run Thanos Receive even while a Prometheus pair would do. */
+  readonly hasReceive?: true;
 }
 
 /** Returns the placement of a management cluster without its other properties. */
-export function toPlacedCluster({region, retained, remoteRegions}: PlacedCluster): PlacedCluster {
-  return {region, ...(retained && {retained}), ...(remoteRegions?.length && {remoteRegions})};
+export function toPlacedCluster({region, retained, remoteRegions, hasReceive}: PlacedCluster): PlacedCluster {
+  return {
+    region,
+    ...(retained && {retained}),
+    ...(remoteRegions?.length && {remoteRegions}),
+    ...(hasReceive && {hasReceive})
+  };
 }
 
 /** Returns each management cluster's part of `total`. If that is less than they retained, all shrink in proportion. */

@@ -4,7 +4,8 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
 import type {SliderRange} from "../../inputs/scenario/slider-range.js";
-import {findCountedFleet} from "../fleet/resolve-design.js";
+import {findCountedFleet, findLargestFleet, opensRegionsEarly} from "../fleet/lookahead.js";
+import {listRegionsAcrossEnvironments} from "../placement/placement.js";
 import {findCapacity} from "./capacity.js";
 import {plan} from "./plan.js";
 
@@ -44,8 +45,13 @@ export function findManagementClusterCountBreakpoints(
     const planned = plan(scale(stop), catalog);
     const managementClusters = planned.management.clusters;
     if (managementClusters !== zones.at(-1)?.managementClusters) zones.push({from: getValue(stop), managementClusters});
+
     // The count follows the fleet that the plan is meant to last for.
-    const grow = (other: number) => findCountedFleet(scale(other), catalog);
+    const canOpenRegion =
+      opensRegionsEarly(planned.scenario) &&
+      listRegionsAcrossEnvironments(planned.management).some((region) => !region.managementClusters);
+    const grow = (other: number) =>
+      canOpenRegion ? findLargestFleet("horizon", scale(other), catalog) : findCountedFleet(scale(other), catalog);
     stop = Math.max(stop, findCapacity(planned, {scale: grow, start: stop}).within(["management"]).clusters) + 1;
   }
   return zones;

@@ -3,7 +3,7 @@
 
 import {max, sum} from "d3-array";
 import {isSameData} from "../../common/engine/memoize-by-value.js";
-import {evaluateAsNumbers, toNumbersFromOneSample} from "../../common/engine/value.js";
+import {evaluateAsNumbers} from "../../common/engine/value.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {type Scenario, scenarioFields} from "../../inputs/scenario/fields.js";
@@ -11,18 +11,15 @@ import {usesNewOnPremServers} from "../../inputs/scenario/scenario.js";
 import {getRegionPricing, type PricingContext, serverCostCategories} from "../cost/pricing.js";
 import {computeServerTco} from "../cost/server-choice.js";
 import type {DesignConstraints} from "../design/design.js";
-import {hasAutomaticCount, resolveDesign} from "../fleet/resolve-design.js";
-import type {TraceablePlan} from "./values.js";
+import {hasAutomaticCount} from "../fleet/lookahead.js";
+import {resolveDesign} from "../fleet/resolve-design.js";
+import type {Plan} from "./values.js";
 
 /** The multiples of the fewest count that are priced. A multiple keeps the regions in the same proportions. */
 const COUNT_FACTORS = [2, 3];
 
-type Counts = NonNullable<DesignConstraints["minCounts"]>;
-
-interface Priced {
-  readonly planned: Pick<TraceablePlan, "cost">;
-  readonly pricing: PricingContext | undefined;
-}
+/** The number of management clusters of each subfleet, by name. */
+export type Counts = NonNullable<DesignConstraints["minCounts"]>;
 
 /** Returns whether a scenario buys servers, and makes no choice that determines the count or the size of the nodes. */
 export function leavesCountToPrices(scenario: Scenario): boolean {
@@ -36,7 +33,7 @@ export function leavesCountToPrices(scenario: Scenario): boolean {
 export function chooseHubCounts(
   scenario: Scenario,
   catalog: Catalog,
-  price: (minCounts: Counts) => Priced
+  getTco: (minCounts: Counts) => number
 ): Counts | undefined {
   const rule = (id: string) => getModelParameterRow(catalog, id).value;
   const {subfleets} = evaluateAsNumbers(() => resolveDesign(scenario, catalog).design);
@@ -56,13 +53,12 @@ export function chooseHubCounts(
   );
   if (!larger.length) return undefined;
 
-  const limit = computeTco(price(fewest)) * (1 - rule("hub-split-saving") / 100);
-  return larger.find((counts) => computeTco(price(counts)) < limit);
+  const limit = getTco(fewest) * (1 - rule("hub-split-saving") / 100);
+  return larger.find((counts) => getTco(counts) < limit);
 }
 
 /** Returns the TCO of a plan's servers and its other monthly costs, or NaN if a price is missing. */
-function computeTco({planned, pricing}: Priced): number {
-  const cost = planned.cost && toNumbersFromOneSample(planned.cost);
+export function estimateTcoOnServers({cost}: Plan, pricing: PricingContext | undefined): number {
   const [servers] = cost?.hosts ?? [];
   if (!pricing || !cost || !servers || cost.unpriced.length) return Number.NaN;
 

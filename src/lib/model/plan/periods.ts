@@ -9,7 +9,7 @@ import {completeScenario} from "../../inputs/scenario/scenario.js";
 import {createSizingContext} from "../base/context.js";
 import {countMonthsUntil} from "../base/forecast-dates.js";
 import {commitmentTermMonths} from "../cost/cost.js";
-import {exceedsPrometheusPair} from "../demand/thanos-receive.js";
+import {runsReceive} from "../demand/thanos-receive.js";
 import {type BucketContents, type Design, type DesignConstraints, isOwnedPool, listClusters} from "../design/design.js";
 import {findServerModel, type RegionHosts, takeLargestHosts} from "../design/hosts.js";
 import {findOversizedVm, type HostUtilization, measureHosts} from "../evaluation/host-usage.js";
@@ -160,13 +160,11 @@ function planPeriod(span: Span, earlier: readonly Period[], inputs: PeriodInputs
  */
 function hasSteppedPods({design, demand, scenario}: Plan, catalog: Catalog): boolean {
   const context = createSizingContext(scenario, catalog);
-  return listClusters(design).some(
-    ({pools}, index) =>
-      pools.every(({role}) => role !== "observability") &&
-      evaluateAsNumbers(() =>
-        exceedsPrometheusPair((demand.afterFailover ?? demand.managementClusters)[index]?.series.likely ?? 0, context)
-      )
-  );
+  return listClusters(design).some(({pools}, index) => {
+    if (!scenario.centraliseMetrics || pools.some(({role}) => role === "observability")) return false;
+    const load = (demand.afterFailover ?? demand.managementClusters)[index];
+    return load !== undefined && evaluateAsNumbers(() => runsReceive(load, context));
+  });
 }
 
 /** Enlarges a period's pools until they carry the fleet of each of its months. */

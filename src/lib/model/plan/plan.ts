@@ -17,7 +17,7 @@ import type {Scenario, ScenarioInput} from "../../inputs/scenario/fields.js";
 import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import {getRegionPriceBookId, viewFromRegion} from "../../inputs/scenario/region-providers.js";
-import {completeScenario} from "../../inputs/scenario/scenario.js";
+import {completeScenario, usesNewOnPremServers} from "../../inputs/scenario/scenario.js";
 import {isReplaceableByManagedControlPlane, type TraceableBomLine} from "../base/bill.js";
 import type {ManagementClusterFleetShare, SizingContext} from "../base/context.js";
 import {interpolatePublishedControlPlaneSizes, mapNodeGroupSizeFields, type NodeGroupSizeField} from "../base/guide.js";
@@ -37,12 +37,14 @@ import type {
 import {evaluate} from "../evaluation/evaluate.js";
 import {resolveGrowth} from "../fleet/calendar.js";
 import {findLimitForcingMoreManagementClusters} from "../fleet/cluster-count.js";
+import {hasBuiltClusters} from "../fleet/lookahead.js";
 import {checkProviderQuotas, sumManagementResourcesByRegion} from "../fleet/quotas.js";
-import {hasBuiltClusters, type ResolvedDesign, resolveDesign} from "../fleet/resolve-design.js";
+import {type ResolvedDesign, resolveDesign} from "../fleet/resolve-design.js";
 import {summarizeDesign, type UnpricedPlanWithSizingDetails} from "../fleet/size-fleet.js";
 import {toPlacement} from "../fleet/subfleets.js";
-import {chooseHubCounts, leavesCountToPrices} from "./hub-count.js";
-import {planPeriods} from "./periods.js";
+import {chooseFailoverCounts, weighsFailoverReserve} from "./failover-count.js";
+import {type Counts, chooseHubCounts, estimateTcoOnServers, leavesCountToPrices} from "./hub-count.js";
+import {type PeriodInputs, type Periods, planPeriods} from "./periods.js";
 import type {Plan, TraceablePlan} from "./values.js";
 
 export type {Plan, TraceablePlan};
@@ -145,30 +147,43 @@ function assemblePlan(
   return planned;
 }
 
-/** Returns the number of management clusters of each subfleet, if server prices make it more than the fewest. */
+/** Returns the number of management clusters of each subfleet, if prices make it more than the fewest. */
 export function findHubCounts(scenario: Scenario, catalog: Catalog): DesignConstraints["minCounts"] {
-  return leavesCountToPrices(scenario) ? getHubChooser(catalog)(scenario) : undefined;
+  const isPriced = leavesCountToPrices(scenario) || (weighsFailoverReserve(scenario) && catalog.prices);
+  return isPriced ? getHubChooser(catalog)(scenario) : undefined;
 }
 
 const getHubChooser = memoize((catalog: Catalog) =>
   memoizeByValue((scenario: Scenario) =>
-    evaluateAsNumbers(() =>
-      chooseHubCounts(scenario, catalog, (minCounts) => getPlanOrigin(plan(scenario, catalog, {minCounts})))
-    )
+    evaluateAsNumbers(() => {
+      const getTco = memoizeByValue((minCounts: Counts) => estimateTco(plan(scenario, catalog, {minCounts})));
+      const hubs = leavesCountToPrices(scenario) ? chooseHubCounts(scenario, catalog, getTco) : undefined;
+      return weighsFailoverReserve(scenario) ? chooseFailoverCounts(scenario, catalog, getTco, hubs) : hubs;
+    })
   )
 );
+
+/** Estimates a new plan's TCO in USD, to compare management cluster counts. It is NaN if a price is missing. */
+function estimateTco(current: Plan): number {
+  const {catalog, pricing} = getPlanOrigin(current);
+  if (usesNewOnPremServers(current.scenario)) return estimateTcoOnServers(current, pricing);
+
+  const periods = planWithoutStock(current, (fleet, given) => plan(fleet, catalog, given));
+  return periods.reduce((tco, {start, end, plan: {cost}}) => tco + (end - start) * (cost?.month.plan ?? Number.NaN), 0);
+}
+
+/** Designs the purchase periods of a plan as if the user had no hosts. */
+function planWithoutStock(current: Plan, planFleet: PeriodInputs["planFleet"]): Periods["periods"] {
+  const {scenario} = current;
+  const {catalog} = getPlanOrigin(current);
+  const stock = {hosts: [], isShort: false, isBuilt: hasBuiltClusters(scenario)};
+  return planPeriods({current, stock, growth: resolveGrowth(scenario, catalog), catalog, planFleet}).periods;
+}
 
 /** Lists what each purchase period runs on premises, so that one server can be chosen for all of them. */
 function listPeriodBills(scenario: Scenario, catalog: Catalog, constraints: DesignConstraints): PeriodBill[] {
   const planFleet = (fleet: Scenario, given: DesignConstraints) => plan(fleet, catalog, {...given, isUnpriced: true});
-  const {periods} = planPeriods({
-    current: planFleet(scenario, constraints),
-    stock: {hosts: [], isShort: false, isBuilt: hasBuiltClusters(scenario)},
-    growth: resolveGrowth(scenario, catalog),
-    catalog,
-    planFleet
-  });
-  return periods.map(({start, end, plan: {bill}}) => ({
+  return planWithoutStock(planFleet(scenario, constraints), planFleet).map(({start, end, plan: {bill}}) => ({
     start,
     end,
     bill: bill.filter(({region}) => getRegionPriceBookId(region, scenario) === "onprem")
@@ -211,7 +226,7 @@ export function getPlacement(planned: Pick<TraceablePlan, "evaluation">): Subfle
   return sizing.subfleets.map((subfleet) => toPlacement(subfleet, {placement: resolved.placement}));
 }
 
-/** Returns whether a plan has more management clusters than today's fleet needs, to last its first purchase period. */
+/** Returns whether a plan has more management clusters than today's fleet needs, in view of its growth. */
 export function hasClustersForGrowth(planned: Plan): boolean {
   return getPlanOrigin(planned).sizing.subfleets.some(({context}) => context.coversGrowth);
 }

@@ -1,9 +1,11 @@
 // Adds management clusters to a design that a fleet outgrows. Workload clusters move only if their region gets its first
 // management cluster, or if they outgrow the one that they are on.
 
-import {range, sum} from "d3-array";
+import {range, rollup, sum} from "d3-array";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
+import {createSizingContext} from "../base/context.js";
+import {runsReceive} from "../demand/thanos-receive.js";
 import {type DesignConstraints, matchClusters, type SubfleetPlacement} from "../design/design.js";
 import {evaluate} from "../evaluation/evaluate.js";
 import type {Violations} from "../evaluation/violations.js";
@@ -31,7 +33,8 @@ export function placeFleet(
   planOn: (placement: readonly SubfleetPlacement[]) => Plan,
   catalog: Catalog
 ): PlacedPlan {
-  const inPlace = planOn(previous.design.subfleets);
+  const {subfleets} = previous.design;
+  const inPlace = planOn(running ? subfleets.map((subfleet) => keepReceive(subfleet, previous, catalog)) : subfleets);
   if (!inPlace.evaluation.violations.limits.length) return {plan: inPlace, moved: 0};
 
   const {required, unresolved} = solveFromScratch(inPlace, catalog);
@@ -40,7 +43,7 @@ export function placeFleet(
   if (isResolved(inPlace) && sum(required, ({clusters}) => clusters.length) <= previous.management.clusters)
     return {plan: inPlace, moved: 0};
 
-  const enlarged = required.map((subfleet) => addToExisting(subfleet, previous));
+  const enlarged = required.map((subfleet) => keepReceive(addToExisting(subfleet, previous), previous, catalog));
   if (!running) return {plan: planOn(enlarged), moved: 0};
 
   const share = running / previous.scenario.clusters;
@@ -63,7 +66,8 @@ const getViolationId = (violation: Violations["limits"][number]): string =>
 /** Returns the management clusters that a plan's fleet needs, and the limits that it exceeds even with those. */
 function solveFromScratch({scenario, management, constraints: {deployed}}: Plan, catalog: Catalog) {
   // Changing the kind of reserve would turn an active management cluster into a standby.
-  const failoverReserve = includesStandby(management) ? "standby" : resolveFailoverReserve(scenario);
+  const asChosen = scenario.failoverReserve === "auto" ? resolveFailoverReserve(scenario) : scenario.failoverReserve;
+  const failoverReserve = includesStandby(management) ? "standby" : asChosen;
   const solve = (minCounts: DesignConstraints["minCounts"]) =>
     evaluateAsNumbers(() => {
       const {managed, design, demand} = resolveDesign({...scenario, failoverReserve}, catalog, {deployed, minCounts});
@@ -102,6 +106,26 @@ function addToExisting(required: SubfleetPlacement, previous: Plan): SubfleetPla
   return {...(added.length ? required : existing), clusters};
 }
 
+/** Keeps Thanos Receive in each region that runs it, also on added management clusters and for a smaller fleet. */
+function keepReceive(subfleet: SubfleetPlacement, previous: Plan, catalog: Catalog): SubfleetPlacement {
+  const {scenario, demand} = previous;
+  if (!scenario.centraliseMetrics) return subfleet;
+
+  const context = createSizingContext(scenario, catalog);
+  const ids = findSubfleet(previous, subfleet.name)?.clusters.map(({id}) => id) ?? [];
+  const hasReceive = rollup(
+    demand.managementClusters.filter(({id}) => ids.includes(id)),
+    (loads) => evaluateAsNumbers(() => loads.every((load) => runsReceive(load, context))),
+    ({region}) => region
+  );
+  return {
+    ...subfleet,
+    clusters: subfleet.clusters.map((cluster) =>
+      hasReceive.get(cluster.region) ? {...cluster, hasReceive: true} : cluster
+    )
+  };
+}
+
 function manageLocally(subfleet: SubfleetPlacement, previous: Plan): SubfleetPlacement {
   if (isSingleRegionLayout(subfleet.layout)) return subfleet;
   const remote = listRegions(previous, subfleet.name).filter(({name}) =>
@@ -127,12 +151,13 @@ function retainLoads(subfleet: SubfleetPlacement, previous: Plan, share: number,
   const limits = balanced && listLoads(subfleet, balanced);
   const hasOwn = (name: string) => subfleet.clusters.some(({region}) => region === name);
 
-  const clusters = subfleet.clusters.map(({region}, index) => {
+  const clusters = subfleet.clusters.map((cluster, index) => {
+    const {region} = cluster;
     const managed = listRegions(previous, subfleet.name).filter(({managedFrom}) => managedFrom === region);
     const kept = managed.filter(({name}) => name === region || !hasOwn(name));
     const keptShare = sum(kept, (each) => each.workloadClusters) / sum(managed, (each) => each.workloadClusters) || 0;
     return {
-      region,
+      ...cluster,
       retained: Math.min(Math.round(keptShare * (loads[index] ?? 0)), limits?.[index] ?? Infinity),
       remoteRegions: balanced ? [] : kept.flatMap(({name}) => (name === region ? [] : name))
     };

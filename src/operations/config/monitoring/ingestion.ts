@@ -15,7 +15,7 @@ import type {PlanBomLine} from "../../../lib/model/base/bill.js";
 import type {SizingContext} from "../../../lib/model/base/context.js";
 import {createSizingContext} from "../../../lib/model/base/context.js";
 import type {ManagementClusterDemand} from "../../../lib/model/demand/demand.js";
-import {exceedsPrometheusPair} from "../../../lib/model/demand/thanos-receive.js";
+import {runsReceive} from "../../../lib/model/demand/thanos-receive.js";
 import {usesThanos} from "../../../lib/model/fleet/size-fleet.js";
 import {sizePrometheusVolumeGB} from "../../../lib/model/nodes/monitoring-pods.js";
 import type {ReceiveComponent} from "../../../lib/model/nodes/receive-pods.js";
@@ -106,11 +106,11 @@ function describeReceive(
   };
 }
 
-/** Returns whether the load exceeds one Prometheus pair, or a replica would not fit on a node of its pool. */
+/** Returns whether the plan has Thanos Receive, or a replica would not fit on a node of its pool. */
 function needsReceive(demand: ManagementClusterDemand, pool: PlanBomLine | undefined, context: SizingContext): boolean {
   const nodeGB = pool ? (USABLE_NODE_MEMORY * pool.memoryGiB.plan * 2 ** 30) / 1e9 : Infinity;
   const isTooLarge = context.scenario.centraliseMetrics && demand.prometheusMemoryGB.likely > nodeGB;
-  return isTooLarge || exceedsPrometheusPair(demand.series.likely, context);
+  return isTooLarge || runsReceive(demand, context);
 }
 
 function sizePods(

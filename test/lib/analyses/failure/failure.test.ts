@@ -99,7 +99,7 @@ describe("failure analysis", () => {
   });
 
   test("reports that a full rebuild is required when the only management cluster fails", () => {
-    const {rows, planned} = analyzeFailures({clusters: 300, priceBook: "aws"}, aws);
+    const {rows, planned} = analyzeFailures({clusters: 300, priceBook: "aws", capiVersion: "v1.13"}, aws);
     const region = rows.find(({scope}) => scope === "region");
     expect(region?.missing.vcpu).toBe(planned.provisioned?.totals.vcpu.plan);
     expect(region?.down.clusters).toBe(300);

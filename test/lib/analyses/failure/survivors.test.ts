@@ -69,3 +69,46 @@ describe("the global tier", () => {
     expect(rows).toMatchObject([{scope: "region", id: "a", message: expect.stringContaining("without history")}]);
   });
 });
+
+describe("with a reserve for a region", () => {
+  const fleet: ScenarioInput = {
+    clusters: 1_800,
+    machines: 45_000,
+    provider: "vsphere",
+    regions: inRegions(1 / 3, 1 / 3, 1 / 3),
+    managementClusters: 6,
+    survive: "region"
+  };
+
+  // Four management clusters share the fleet after a region fails, and one takes a whole region after its peer fails.
+  test.each<[string, ScenarioInput, number[]]>([
+    ["other regions take over from a management cluster", {}, [450, 450, 450]],
+    ["its peer takes over if remote management is ruled out", {remoteManagement: false}, [600, 600, 600]],
+    ["its peer takes over if the user asks for that", {failoverReserve: "in-region"}, [600, 600, 600]],
+    ["its peer takes over in a region with data residency", {residency: ["c"]}, [450, 450, 600]]
+  ])("%s", (_, changes, expected) => {
+    const {planned, row} = findWorst({...fleet, ...changes}, "management-cluster");
+    const sizedFor = planned.demand.afterFailover?.map(({clusters}) => clusters);
+    expect(sizedFor).toEqual(expected.flatMap((clusters) => [clusters, clusters]));
+    expect(row).toMatchObject({outcome: "taken-over", survived: true, exceeds: []});
+  });
+
+  test.each<ScenarioInput>([
+    {regions: inRegions(0.6, 0.3, 0.1), managementClusters: "auto"},
+    {regions: inRegions(0.5, 0.5), managementClusters: "auto", centraliseMetrics: true, residency: ["b"]},
+    {regionMachines: {a: 25_000, b: 12_000, c: 8_000}, managementClusters: "auto"},
+    {
+      environments: [
+        {name: "production", share: 0.8},
+        {name: "test", share: 0.2}
+      ],
+      managementClusters: "auto"
+    },
+    {layout: "multi"}
+  ])("the loss of a management cluster needs no hardware with %j", (changes) => {
+    expect(findWorst({...fleet, ...changes}, "management-cluster").row).toMatchObject({
+      outcome: "taken-over",
+      exceeds: []
+    });
+  });
+});

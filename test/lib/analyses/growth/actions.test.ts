@@ -47,7 +47,7 @@ describe("the schedule of actions that fleet growth requires", () => {
       ownHosts: {hosts: 4, cores: 64, memoryGiB: 512, usedPercent: 60}
     });
     expect(new Set(onHosts?.actions.map(({kind}) => kind))).toEqual(
-      new Set(["reserve", "order", "management-clusters"])
+      new Set(["reserve", "flags", "order", "management-clusters"])
     );
     expect(onHosts?.actions[0]).toMatchObject({kind: "reserve", date: TODAY, neededBy: "2027-01-01", late: false});
     const cloud = buildActionPlan(

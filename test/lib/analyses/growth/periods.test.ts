@@ -93,7 +93,7 @@ describe("management clusters", () => {
   test("report the migration to a region's first management cluster", () => {
     const regions = ["us", "eu"].map((name) => ({name, share: 0.5}));
     // The second one is added when the fleet has 960 clusters, half of them in eu.
-    const input = {clusters: 800, regions};
+    const input = {clusters: 800, regions, minManagementClusters: 1};
     expect(describeMigrations(forecast(input))).toEqual([expect.stringMatching(/480 workload clusters .* in eu/)]);
   });
 

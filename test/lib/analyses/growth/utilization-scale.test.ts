@@ -40,3 +40,14 @@ describe("the utilization in the headroom table", () => {
     expect(formatResourceHeadroomRow({...row, used: 750, capacity: 800, maximum: 1_000}).now).toBe("750 of 1,000");
   });
 });
+
+test("a pool's capacity is the size of one of its nodes", () => {
+  const planned = plan({clusters: 15, observabilityNodes: "own", pools: ["observability=2:4x16"]}, catalog);
+  const row = computeCurrentRemainingCapacity(planned.scenario, catalog).rows.find(
+    ({id}) => id === "machines/observability"
+  );
+
+  expect(row).toMatchObject({unit: "GiB per node", maximum: 16});
+  expect(row?.capacity).toBeLessThanOrEqual(16);
+  expect(row?.capacity).toBeGreaterThan(Number(row?.used));
+});

@@ -159,7 +159,11 @@ describe("settings that the form marks as having no effect", () => {
     const before = planHardwareAndCost(context.input);
     expect(irrelevant.length).toBeGreaterThan(5);
     for (const key of irrelevant)
-      for (const value of otherValues(key))
-        expect.soft(planHardwareAndCost({...context.input, [key]: value}), `${key}=${value}`).toEqual(before);
+      for (const value of otherValues(key)) {
+        // A target cluster count selects its own growth model, and then applies.
+        const input = {...context.input, [key]: value};
+        if (explainWhySettingHasNoEffect(key, {...context, input, scenario: completeScenario(input, context.catalog)}))
+          expect.soft(planHardwareAndCost(input), `${key}=${value}`).toEqual(before);
+      }
   });
 });

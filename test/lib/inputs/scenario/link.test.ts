@@ -104,12 +104,18 @@ describe("scenario share links", () => {
       purchaseMonths: 3,
       vmManagerScope: "management-cluster",
       vmSizes: ["any"],
-      components: {"nkp-autoscaler": 0}
+      components: {"nkp-autoscaler": 0},
+      capiVersion: "v1.13",
+      lookahead: "none"
     });
-    expect(stored("?clusters=60&provider=azure&v=4"), "no servers to buy").toEqual({clusters: 60, provider: "azure"});
+    expect(stored("?clusters=60&provider=azure&v=4"), "no servers to buy").toEqual({
+      clusters: 60,
+      provider: "azure",
+      lookahead: "none"
+    });
     expect(stored("?provider=metal3&v=6")).toEqual({
       provider: "metal3",
-
+      lookahead: "none",
       minManagementClusters: 1,
       vmSizes: ["any"]
     });

@@ -20,7 +20,9 @@ describe("Cluster API and provider versions", () => {
   // fixes, the default is the newest version instead.
   test("default to a Cluster API version that suits the provider unless one is set", () => {
     const versions = (input: ScenarioInput) => completeScenario(input, catalog).capiVersion;
-    const defaults = (["nutanix", "aws", "azure", "in-memory"] as const).map((provider) => versions({provider}));
+    const defaults = (["nutanix", "aws", "azure", "in-memory"] as const).map((provider) =>
+      versions({provider, platform: "argo-cd"})
+    );
     expect(defaults).toEqual(["v1.13", "v1.13", "v1.13", "v1.14"]);
     expect(versions({provider: "azure", providerVersion: "v1.21"})).toBe("v1.10");
     expect(versions({provider: "azure", capiVersion: "v1.14"})).toBe("v1.14");

@@ -80,3 +80,33 @@ test("the BOM rows that are required today add up to the plan's upfront cost", (
   expect(sumUpfront("Required today")).toBeCloseTo(4 * 10_000);
   expect(sumUpfront("For growth")).toBe(10_000);
 });
+
+describe("the server of the next order after an approval", () => {
+  function reopen(approvedWith: ScenarioInput, clusters: number) {
+    const input = {...fleet, ...approvedWith};
+    const {approved} = approvePlan(forecastGrowth(input, onprem, "2026-12-30"));
+    const assess = (changes: ScenarioInput) => {
+      const {current, money} = forecastGrowth({...input, approved, clusters, ...changes}, onprem, "2027-08-30");
+      return {model: current.cost?.hosts[0]?.server, tco: money?.tco ?? Number.NaN};
+    };
+    const owned = approved?.design.hosts[0]?.model ?? "";
+    return {owned, automatic: assess({}), getTco: (model: string) => assess({server: [model]}).tco};
+  }
+
+  const alternatives = ["16x128:1.92TB", "24x192:3.84TB", "24x256:3.84TB", "32x192:3.84TB", "48x384:7.68TB"];
+  const regions = ["fra", "ams"].map((name) => ({name, share: 0.5}));
+  const withThanos: ScenarioInput = {clusters: 700, regions, layout: "regional", centraliseMetrics: true};
+
+  test.each<[ScenarioInput, number]>([
+    [withThanos, 975],
+    [withThanos, 988],
+    [{clusters: 300, provider: "nutanix"}, 600],
+    [{clusters: 200}, 420]
+  ])("of %j, at %i clusters, is the owned model unless another clearly saves money", (input, clusters) => {
+    const {owned, automatic, getTco} = reopen(input, clusters);
+    const lowest = Math.min(...[owned, ...alternatives].map(getTco));
+
+    expect(automatic.tco).toBeLessThan(1.06 * lowest);
+    expect(automatic.model === owned || automatic.tco < 0.96 * getTco(owned)).toBe(true);
+  });
+});

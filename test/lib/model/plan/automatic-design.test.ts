@@ -78,9 +78,9 @@ describe("the automatic failover reserve", () => {
   });
 
   test("stays spread in files of earlier versions", () => {
-    const spread = count({...xl, failoverReserve: "spread"});
+    const spread = count({...xl, failoverReserve: "spread", lookahead: "none"});
     expect(spread).toBeGreaterThan(4);
-    expect(countReopened(xl, 11)).toEqual([spread, spread]);
+    expect(countReopened({...xl, lookahead: "none"}, 11)).toEqual([spread, spread]);
     expect(countReopened(xl, CURRENT_DEFAULTS_VERSION)).toEqual([4, 4]);
   });
 });

@@ -167,3 +167,15 @@ describe("nodes that run hosted etcd members", () => {
     expect(planHostedNodes(input)?.nodes.plan).toBe(13);
   });
 });
+
+test("the hosting pool in a cloud is sized for the loss of a zone", async () => {
+  const aws = await pricedCatalog("aws");
+  const fleet = {clusters: 500, provider: "aws", hostedControlPlanes: "kamaji"} as const;
+  const [usual, forZone] = [plan(fleet, aws), plan({...fleet, survive: "zone"}, aws)];
+  const sumVcpu = ({bill}: typeof usual) =>
+    bill.find(({role}) => role === "hosted-control-planes")?.total.vcpu.plan ?? 0;
+
+  expect(forZone.evaluation.violations.pools).toEqual([]);
+  // Two of three zones carry the load.
+  expect(sumVcpu(forZone) / sumVcpu(usual)).toBeGreaterThan(1.3);
+});

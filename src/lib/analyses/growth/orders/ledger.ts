@@ -69,7 +69,7 @@ export function buildLedger(
     ];
     return sort(items, ({quantity}) => quantity < 0).map((item) => addDates(item, month, growth));
   });
-  return {installed, orders};
+  return {installed, orders: waitForServers(orders)};
 }
 
 /** Lists a plan's nodes, and the capacity that is reserved for them. Servers and commitments are not included. */
@@ -143,6 +143,18 @@ export function addDates(item: UndatedItem, month: number, growth: GrowthForecas
     // Items are paid when they are needed. A renewal on the horizon date belongs to the next plan.
     paidOn: month > 0 && month === growth.settings.horizon ? undefined : date
   };
+}
+
+/** Delays the management clusters and VMs that run on the first servers of their region until those arrive. */
+export function waitForServers(items: readonly OrderItem[]): OrderItem[] {
+  const first = items.filter(({kind, month, quantity}) => kind === "server" && month === 0 && quantity > 0);
+  const arrivals = new Map(first.map(({region, neededBy}) => [region, neededBy]));
+
+  return items.map((item) => {
+    const isHosted = item.quantity > 0 && (item.kind === "management-cluster" || isVmOnServer(item));
+    const arrival = isHosted ? arrivals.get(item.region) : undefined;
+    return arrival && arrival > item.neededBy ? {...item, orderBy: arrival, neededBy: arrival} : item;
+  });
 }
 
 /**

@@ -27,7 +27,7 @@ import {
   roundQuantity,
   type UndatedItem
 } from "./item.js";
-import {addDates, hasLeadTime} from "./ledger.js";
+import {addDates, hasLeadTime, waitForServers} from "./ledger.js";
 import {getOrder, type Ledger} from "./schedule.js";
 
 export interface PendingOrder extends Omit<ApprovedOrder, "order"> {
@@ -56,7 +56,7 @@ export const listPendingOrders = memoize((ledger: Ledger): PendingOrder[] => {
       date,
       start,
       delivery,
-      items,
+      items: waitForServers(items),
       isFirst: isFirst ?? startsEmpty(approved, restored),
       ...(licenses && {licenses})
     };

@@ -131,7 +131,7 @@ const rules: readonly RelevanceRule[] = [
     reason: "Applies only to the Sharded layout."
   },
   {
-    keys: ["etcdNodes", "observabilityNodes", "controllerNodes"],
+    keys: ["etcdNodes", "observabilityNodes", "controllerNodes", "lookahead"],
     applies: ({basis}) => basis !== "guide",
     reason: "Guide sizing follows the guide's design."
   },

@@ -1,0 +1,65 @@
+// Divides the fleet among the regions that manage it after a failover.
+
+import {sum} from "d3-array";
+import {toNumberBranchingOnSamples} from "../../common/engine/value.js";
+import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import {omitFieldsWithNoEffect} from "../../inputs/scenario/scenario.js";
+import type {ClusterAndMachineCounts, ManagementClusterFleetShare} from "../../model/base/context.js";
+import {scaleScenarioToClusterCount} from "../../model/placement/placement.js";
+import type {TraceablePlan} from "../../model/plan/plan.js";
+
+/**
+ * Builds the scenario that remains after a region fails. Every workload cluster that may move is spread over the other
+ * regions in their existing proportions. A single-region fleet is rebuilt in an equivalent region. Returns `undefined`
+ * if nothing is left to manage.
+ */
+export function buildScenarioWithoutRegion(
+  region: string,
+  managementClusters: number,
+  stranded: ClusterAndMachineCounts,
+  {management, scenario}: TraceablePlan
+): ScenarioInput | undefined {
+  const others = scenario.regions.filter(({name}) => name !== region);
+  const {layout} = management;
+  if (!others.length) return {...scenario, layout, managementClusters};
+
+  const share = others.reduce((sum, other) => sum + other.share, 0);
+  const clusters = scenario.clusters - toNumberBranchingOnSamples(stranded.clusters);
+  const machines = scenario.machines - toNumberBranchingOnSamples(stranded.machines);
+  if (clusters < 1) return undefined;
+
+  const fleet = scenario.classes.length
+    ? scaleScenarioToClusterCount(scenario, clusters)
+    : {...scenario, clusters, machines};
+  const regions = others.map((other) => ({...other, share: other.share / share}));
+  return omitFieldsWithNoEffect({...fleet, layout, managementClusters, regions});
+}
+
+/**
+ * Builds the scenario in which other regions manage a failed management cluster's workload clusters. They divide them as
+ * they would divide its whole region, and its peers keep their own load.
+ */
+export function moveShareToOtherRegions(
+  failed: Pick<ManagementClusterFleetShare, "id" | "region">,
+  {demand, management, scenario}: TraceablePlan
+): ScenarioInput {
+  const peers = demand.managementClusters.filter(({region}) => region === failed.region);
+  const countClusters = ({clusters}: ManagementClusterFleetShare) => toNumberBranchingOnSamples(clusters);
+  const kept = sum(peers, (peer) => (peer.id === failed.id ? 0 : countClusters(peer))) / sum(peers, countClusters);
+  if (!kept) return scenario;
+
+  const isRelieved = (name: string) =>
+    management.regions.some((region) => region.name === name && region.managedFrom === failed.region);
+  const shift = (weights: readonly (readonly [name: string, weight: number])[]) => {
+    const relieved = sum(weights, ([name, weight]) => (isRelieved(name) ? weight : 0));
+    const raised = 1 + ((1 - kept) * relieved) / (sum(weights, ([, weight]) => weight) - relieved);
+    return Object.fromEntries(weights.map(([name, weight]) => [name, weight * (isRelieved(name) ? kept : raised)]));
+  };
+
+  const shares = shift(scenario.regions.map(({name, share}) => [name, share]));
+  return {
+    ...scenario,
+    regions: scenario.regions.map((region) => ({...region, share: shares[region.name] ?? 0})),
+    regionMachines: shift(Object.entries(scenario.regionMachines))
+  };
+}

@@ -1,0 +1,42 @@
+// Checks that a forecast enlarges a management cluster with as little new hardware as possible.
+
+import {expect, test} from "vitest";
+import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
+import {listClusters} from "../../../../src/lib/model/design/design.js";
+import {gcp, onprem} from "../../../support/priced.js";
+
+const forecast = (clusters: number) =>
+  forecastGrowth({provider: "metal3", clusters, machines: 25 * clusters}, onprem, "2026-12-30");
+
+/** Lists the distinct worker pools of a forecast, without their node counts. */
+function listWorkerSizes(clusters: number): string[] {
+  const pools = forecast(clusters).periods.flatMap(({design}) => listClusters(design).flatMap(({pools}) => pools));
+  const workers = pools.filter(({role}) => role !== "control-plane");
+  return [...new Set(workers.map(({role, vcpu, memoryGiB}) => `${role} ${vcpu.plan}x${memoryGiB.plan}`))];
+}
+
+test.each([
+  ["a running cluster", 402],
+  ["a first order", 1_923],
+  ["an added cluster", 3_532]
+])("%s gets more workers instead of a controller pool or larger nodes", (_, clusters) => {
+  expect(listWorkerSizes(clusters)).toEqual(["platform 8x32"]);
+});
+
+test.each([
+  [402, 420],
+  [806, 842],
+  [1_763, 1_841]
+])("%i clusters cost no more than %i", (smaller, larger) => {
+  expect(forecast(smaller).money?.tco).toBeLessThanOrEqual(1.02 * Number(forecast(larger).money?.tco));
+});
+
+test("a compact cluster keeps its nodes while they carry its load", () => {
+  const input = {clusters: 162, machines: 4_050, provider: "gcp", controlPlaneMachines: 0} as const;
+  const growth = {managementTopology: "compact", mode: "linear", per: "month", horizon: 18} as const;
+  const {periods} = forecastGrowth({...input, ...growth}, gcp, "2026-12-30");
+
+  const nodes = periods.map(({plan}) => plan.provisioned?.lines.map(({item, count}) => `${count.plan} ${item}`).join());
+  expect(nodes).toHaveLength(3);
+  expect(new Set(nodes).size).toBe(1);
+});

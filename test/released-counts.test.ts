@@ -1,0 +1,69 @@
+// Checks that saved plans keep their management clusters. Each release planned the scenarios in test/released/counts.
+
+import {readFileSync} from "node:fs";
+import {describe, expect, test} from "vitest";
+import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
+import {parseScenarioFile} from "../src/lib/inputs/scenario/file.js";
+import {formatScenarioQuery, parseScenarioQuery} from "../src/lib/inputs/scenario/link.js";
+import {generateConfigFiles} from "../src/operations/config/files.js";
+import {planScenario} from "./sizing-properties/fleets.js";
+import {catalog} from "./support/library.js";
+import {pricedContextFor} from "./support/priced-context.js";
+
+interface Release {
+  readonly version: number;
+  /** The fields that the release's plan files list, with the values of its default plan. */
+  readonly shared: ScenarioInput;
+  readonly auto: readonly string[];
+}
+
+interface Recorded {
+  readonly file: ScenarioInput;
+  /** The fields of the plan file that differ from `shared`, apart from those in `file`. */
+  readonly listed: ScenarioInput;
+  /** The management clusters in each region. */
+  readonly counts: readonly number[];
+}
+
+const open = (contents: object): ScenarioInput => parseScenarioFile(JSON.stringify(contents), catalog).input;
+
+describe.each(["0.3.0", "0.4.0", "0.5.0", "0.6.0"])("a plan from release %s", (release) => {
+  const lines = readFileSync(`test/released/counts/${release}.jsonl`, "utf8").trim().split("\n");
+  const {version, shared, auto}: Release = JSON.parse(lines[0] ?? "");
+  const plans: Recorded[] = lines.slice(1).map((line) => JSON.parse(line));
+
+  const fromFile = ({file}: Recorded) => open({schema: "headroom.scenario/2", version, ...file});
+  const fromLink = ({file}: Recorded) =>
+    parseScenarioQuery(formatScenarioQuery(file, catalog).replace(/&v=\d+$/, `&v=${version}`), catalog).input;
+  // Plan files record their version from release 0.5.0.
+  const fromPlanFile = ({file, listed}: Recorded) =>
+    open({schema: "headroom.plan/2", ...(version >= 12 && {version}), auto, scenario: {...shared, ...listed, ...file}});
+  const fromNewLink = (recorded: Recorded) =>
+    parseScenarioQuery(formatScenarioQuery(fromFile(recorded), catalog), catalog).input;
+
+  test.each([
+    ["a scenario file", fromFile],
+    ["a link", fromLink],
+    ["a plan file", fromPlanFile],
+    ["a link that was copied after opening it", fromNewLink]
+  ])("keeps its management clusters in %s", (_, read) => {
+    const changed = plans.flatMap((recorded) => {
+      const counts = planScenario(read(recorded)).management.regions.map((region) => region.managementClusters);
+      return counts.join() === recorded.counts.join()
+        ? []
+        : `${JSON.stringify(recorded.file)}: ${recorded.counts} → ${counts}`;
+    });
+    expect(plans.length).toBeGreaterThan(50);
+    expect(changed).toEqual([]);
+  });
+});
+
+test("a plan from release 0.5.0 gets the controller memory limits that it got then", () => {
+  const input = open({schema: "headroom.scenario/2", version: 12, clusters: 900, provider: "vsphere"});
+  const files = generateConfigFiles(pricedContextFor(input));
+  const script = files.find(({path}) => path === "controllers/patch-controllers.sh")?.text ?? "";
+
+  const limits = Array.from(script.matchAll(/"limits":\{"memory":"(\d+)Mi"/g), ([, mebibytes]) => Number(mebibytes));
+  expect(limits).toEqual([10_624, 5_760, 2_176, 4_096]);
+  expect(files.map(({path}) => path)).toContain("management/priority-and-fairness.yaml");
+});
