@@ -218,7 +218,7 @@ const planned = async (input: ScenarioInput) => withCost(plan(input, await price
 /** Moves a fleet from another cloud to that of the price book, because the recomputation reads only one book. */
 function withOneBook(input: ScenarioInput): ScenarioInput {
   const [book, other] = resolvePriceBookIds(input);
-  return other ? {...input, provider: book === "onprem" ? "vsphere" : (book ?? other)} : input;
+  return other ? {...input, provider: !book || book === "onprem" ? "vsphere" : book} : input;
 }
 
 /** Asserts that every total matches to the cent at the low, plan and high estimates. */

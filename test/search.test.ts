@@ -105,7 +105,7 @@ describe("site search", () => {
         guide: /^measurements#guides$/,
         "guide vs calculated": /^measurements#guides$/,
         "scale tier": /^scale#tiers$|^measurements#guides$/,
-        "required today": /^index#bill$|^memo#order$/,
+        "required today": /^setting sizedFor$|^memo#order$/,
         "reserve now": /^orders#purchases$/,
         capacity: /^index(#room)?$|^limits$/,
         headroom: /^setting headroomPercent$/,

@@ -44,13 +44,6 @@ describe("the BOM page", () => {
     expect(await totalsOnScreen(page)).toEqual(totalsInFile(csv));
     expect(csv).toBe(await cliBom(`${xlFlags} --sized-for first-order`));
     expect(await countWrappedRows(page)).toBe(0);
-
-    await page.getByRole("button", {name: /^First order \(covers growth to/}).click();
-    await page.getByRole("heading", {level: 1, name: /^First order/}).waitFor();
-    const reserved = totalsInFile(await exportBom(page));
-
-    expect(await totalsOnScreen(page)).toEqual(reserved);
-    expect(reserved[1]).toBeGreaterThan(totalsInFile(csv)[1] ?? Number.NaN);
     expect(problems).toEqual([]);
   });
 

@@ -43,7 +43,6 @@ import {computeServerLowerBound, countServers, type ServerPlacementRules} from "
 import {
   type BomLinesHostedInRegion,
   convertBomLineToVmGroup,
-  convertObjectStorageToHostDiskGB,
   getCpuOvercommitRatios,
   getHostCapacityAndOvercommit,
   getServerPlacementRules,
@@ -699,14 +698,14 @@ export function groupPricedBomLinesByRegion(
 }
 
 /**
- * Returns the weights by which server cost is divided among BOM lines: a weighted sum of each line's planned vCPU,
- * memory and disk. If all weights are 0, equal weights are returned.
+ * Returns the weights by which server cost is divided among BOM lines: a weighted sum of the vCPU, memory and disk
+ * of each line's VMs. If all weights are 0, equal weights are returned.
  */
 export function computeBomLineCostWeights(lines: readonly TraceableBomLine[], pricing: PricingContext): ModelValue[] {
   // The low and high estimates also use the planned sizes, so that no line costs less in a higher estimate.
   const weight = getHostCostAllocationWeights(pricing);
   const lineWeights = lines.map((line) => {
-    const {vcpu, memoryGiB, storageGB} = convertObjectStorageToHostDiskGB(line).total;
+    const {vcpu, memoryGiB, storageGB} = roundUpToVmSizes(line, pricing).total;
     const terms = [vcpu.plan, weight.vcpu, memoryGiB.plan, weight.gib, storageGB.plan, weight.gb];
     return labelValueWithPlanSection(line.id, figure("Allocation weight", "", sumOfProductsFormula, ...terms));
   });

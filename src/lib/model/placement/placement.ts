@@ -192,12 +192,12 @@ export function isSingleRegionLayout(layout: ManagementClusterLayoutId): boolean
  * Creates a formula that always returns `count`, the fewest management clusters that satisfy the limits. The number
  * comes from a search, so the formula only supplies the text that explains it to the user.
  *
- * @param fleet the names of the operands that describe the fleet, which follow the initial count
+ * @param withFleet whether the fleet's clusters and machines follow the initial count as operands
  */
-export function createManagementClusterCountFormula(count: number, fleet: readonly string[] = []): Formula {
+export function createManagementClusterCountFormula(count: number, withFleet = false): Formula {
   return {
     prose: "searched",
-    names: ["initial count", ...fleet],
+    names: withFleet ? ["initial count", "clusters", "machines"] : ["initial count"],
     format: (initialCount, ...sizes) =>
       `smallest count (at least ${initialCount})${sizes.length ? ` for ${sizes.join(" and ")}` : ""} that preserves headroom on every limit that scaling out relieves`,
     apply: () => count
@@ -226,7 +226,7 @@ export function placeManagementClusters(
     : figure(
         "Management clusters required to stay within limits",
         "clusters",
-        createManagementClusterCountFormula(solvedCount, ["clusters", "machines"]),
+        createManagementClusterCountFormula(solvedCount, true),
         initialCount,
         context.input("clusters"),
         context.input("machines")

@@ -24,7 +24,7 @@ describe("the VMs on new servers", () => {
   });
 
   test("keep that date once they are approved", () => {
-    const {approved} = approvePlan(forecast({}));
+    const {approved = null} = approvePlan(forecast({}));
     expect(listVmDates(listPendingItems(forecast({approved})))).toEqual(["2027-03-30"]);
   });
 

@@ -84,7 +84,7 @@ test("the BOM rows that are required today add up to the plan's upfront cost", (
 describe("the server of the next order after an approval", () => {
   function reopen(approvedWith: ScenarioInput, clusters: number) {
     const input = {...fleet, ...approvedWith};
-    const {approved} = approvePlan(forecastGrowth(input, onprem, "2026-12-30"));
+    const {approved = null} = approvePlan(forecastGrowth(input, onprem, "2026-12-30"));
     const assess = (changes: ScenarioInput) => {
       const {current, money} = forecastGrowth({...input, approved, clusters, ...changes}, onprem, "2027-08-30");
       return {model: current.cost?.hosts[0]?.server, tco: money?.tco ?? Number.NaN};

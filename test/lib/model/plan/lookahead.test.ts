@@ -134,7 +134,7 @@ describe("Thanos Receive", () => {
     [90, "Prometheus"]
   ])("stays as it was approved for %i clusters, whatever the later growth", (clusters, expected) => {
     const input = {...fleet, ...ofSize(clusters)};
-    const link = formatScenarioQuery({...input, approved: approvePlan(forecast(input)).approved}, catalog);
+    const link = formatScenarioQuery({...input, approved: approvePlan(forecast(input)).approved ?? null}, catalog);
     const reopened = parseScenarioQuery(link, catalog).input;
 
     for (const growthPercent of [0, 40])
