@@ -43,7 +43,7 @@ import {
   toForecastRows,
   toSweepRow
 } from "./lib/outputs/notebook-rows.js";
-import {buildPlanFile, formatPlanJson, type PlanFile} from "./lib/outputs/plan.js";
+import {buildPlanFile, formatPlanJson, type PlanFile} from "./lib/outputs/released/plan-file.js";
 
 /** Options for the functions that plan. */
 export interface PlanOptions {

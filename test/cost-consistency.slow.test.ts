@@ -6,7 +6,7 @@ import {planAllLayouts} from "../src/lib/analyses/designs/candidates/layouts.js"
 import {resolvePriceBookId} from "../src/lib/inputs/scenario/scenario.js";
 import {plan} from "../src/lib/model/plan/plan.js";
 import {formatPurchaseOrderCsv} from "../src/lib/outputs/order.js";
-import {formatDetailedBomCsv, formatPlanJson} from "../src/lib/outputs/plan.js";
+import {formatDetailedBomCsv, formatPlanJson} from "../src/lib/outputs/released/plan-file.js";
 import {operations} from "./support/library.js";
 import {catalogs as books} from "./support/priced.js";
 import {scenario, withServices} from "./support/scenarios.js";

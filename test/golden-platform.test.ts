@@ -9,7 +9,7 @@ import type {Explanation} from "../src/lib/model/base/explanation.js";
 import {type Plan, plan} from "../src/lib/model/plan/plan.js";
 import {splitBomUsageIntoCapiAndPlatform} from "../src/lib/model/plan/roll-up.js";
 import {listNotices} from "../src/lib/notices/plan-notices.js";
-import {formatDetailedBomCsv} from "../src/lib/outputs/plan.js";
+import {formatDetailedBomCsv} from "../src/lib/outputs/released/plan-file.js";
 import {catalog, reference} from "./support/library.js";
 import {scenario} from "./support/scenarios.js";
 import {tries} from "./support/tries.js";

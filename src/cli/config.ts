@@ -1,13 +1,13 @@
 // Implements `headroom config`, which generates configuration files, diffs them, or validates component flags.
 
 import {formatActionWithDeadlineAndReason} from "../lib/analyses/growth/actions.js";
-import {buildExportedGrowthForecast} from "../lib/analyses/growth/exported-forecast.js";
 import {formatCount} from "../lib/common/text/format.js";
 import {withErrorPrefix} from "../lib/common/text/parse.js";
 import {applyOverrides} from "../lib/inputs/scenario/overrides/apply.js";
 import {specifiesGrowth, withFleetSize} from "../lib/model/fleet/projection.js";
 import {getInputs, planBom} from "../lib/model/plan/bom-plan.js";
 import {listManagementClusterDemands, targetConfigFilesAtManagementCluster} from "../lib/model/plan/plan.js";
+import {buildExportedGrowthForecast} from "../lib/outputs/released/exported-forecast.js";
 import {type VersionsToValidateAgainst, validateFlagsAndServiceAccounts} from "../operations/config/check/check.js";
 import type {ConfigAndAlertGenerationInputs, TargetComponentVersions} from "../operations/config/context.js";
 import {diffConfigFiles, generateConfigFiles} from "../operations/config/files.js";

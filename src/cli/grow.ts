@@ -19,14 +19,9 @@ import {type GrowthForecastInputs, specifiesGrowth} from "../lib/model/fleet/pro
 import {listExistingNodeGroups} from "../lib/model/nodes/existing-nodes.js";
 import {type Plan, plan} from "../lib/model/plan/plan.js";
 import {formatMissedRequirements} from "../lib/outputs/designs.js";
-import {
-  buildForecastJson,
-  formatForecastCsv,
-  formatForecastReport,
-  formatForecastRiskReport,
-  formatPaymentsCsv,
-  formatPurchasesCsv
-} from "../lib/outputs/growth.js";
+import {formatForecastReport, formatForecastRiskReport} from "../lib/outputs/growth.js";
+import {formatForecastCsv, formatPaymentsCsv, formatPurchasesCsv} from "../lib/outputs/released/growth-csv.js";
+import {buildForecastJson} from "../lib/outputs/released/growth-json.js";
 import {formatScheduleCsv} from "../lib/outputs/schedule.js";
 import type {ParsedCommand} from "./arguments.js";
 import {type CliEnvironment, formatJsonOutput, type PartialCommandResult} from "./environment.js";

@@ -2,8 +2,6 @@
 
 import {comparePlansOnAllMetrics, type NamedPlanToCompare} from "../lib/analyses/compare/compare.js";
 import {explainPlanValueInAnyLayout} from "../lib/analyses/designs/candidates/explain.js";
-import {toPlanV2} from "../lib/analyses/explain/released-plan.js";
-import {buildExportedGrowthForecast} from "../lib/analyses/growth/exported-forecast.js";
 import {forecastGrowth} from "../lib/analyses/growth/forecast.js";
 import {findExtraHostPurchase} from "../lib/analyses/growth/money.js";
 import {getFirstOrder} from "../lib/analyses/growth/orders/pending.js";
@@ -25,8 +23,10 @@ import {formatPlanComparisonCsv, formatPlanDiffPullRequestComment} from "../lib/
 import {formatPlanComparisonReport} from "../lib/outputs/compare-text.js";
 import {formatExplanationJson, formatExplanationTree} from "../lib/outputs/explanation.js";
 import {formatPurchaseOrderCsv} from "../lib/outputs/order.js";
-import {formatDetailedBomCsv, formatPlanJson} from "../lib/outputs/plan.js";
 import {formatPlanReport} from "../lib/outputs/plan-text.js";
+import {buildExportedGrowthForecast} from "../lib/outputs/released/exported-forecast.js";
+import {toPlanV2} from "../lib/outputs/released/plan.js";
+import {formatDetailedBomCsv, formatPlanJson} from "../lib/outputs/released/plan-file.js";
 import {formatMonteCarloResultsCsv, formatSensitivityCsv, formatUncertainParametersCsv} from "../lib/outputs/risk.js";
 import {formatMonteCarloReport} from "../lib/outputs/risk-text.js";
 import {formatNetworkCsv, formatStorageCsv, listPlansToExport} from "../lib/outputs/storage-network.js";

@@ -3,11 +3,11 @@
 import {
   ALREADY_PAID_BOM_LINE_ID,
   type Bom,
-  type BomCostColumnKey,
   type BomLine,
   describeExistingNodes,
   isFirstOrderLineId
 } from "../lib/analyses/bom/bom.js";
+import {type BomColumn, bomCostColumns, bomHardwareColumns} from "../lib/analyses/bom/columns.js";
 import {getTotalDiskGiBExplanationPath} from "../lib/analyses/bom/explain.js";
 import {
   type BomGroup,
@@ -100,9 +100,7 @@ export function createOverviewBomSection(): UpdatablePageSection<CurrentAndBasel
   return {element, show};
 }
 
-interface NumberColumn {
-  readonly key: keyof BomTotals;
-  readonly heading: string;
+interface CellSettings {
   /** Whether the column is hidden on phones. */
   readonly isOptional?: boolean;
   /**
@@ -112,28 +110,28 @@ interface NumberColumn {
   readonly path: (condition: string) => string;
 }
 
+type NumberColumn = BomColumn & CellSettings;
+
 const createPurchasePath = (key: string) => (condition: string) => `bought.${condition || "totals"}.${key}.plan`;
 const createCostPath = (lineKey: string, planKey: string) => (condition: string) =>
   condition ? `cost.byLine.${condition}.${lineKey}.plan` : `cost.${planKey}.plan`;
 
-const hardwareColumns: readonly NumberColumn[] = [
-  {key: "vms", heading: "VMs", path: createPurchasePath("instances")},
-  {key: "vcpu", heading: "vCPU", path: createPurchasePath("vcpu")},
-  {key: "memoryGiB", heading: "RAM (GiB)", isOptional: true, path: createPurchasePath("memoryGiB")},
-  {key: "diskGiB", heading: "Disk (GiB)", isOptional: true, path: getTotalDiskGiBExplanationPath},
-  {
-    key: "objectTB",
-    heading: "Object storage (TB)",
+const cellSettings: Readonly<Record<keyof BomTotals, CellSettings>> = {
+  vms: {path: createPurchasePath("instances")},
+  vcpu: {path: createPurchasePath("vcpu")},
+  memoryGiB: {isOptional: true, path: createPurchasePath("memoryGiB")},
+  diskGiB: {isOptional: true, path: getTotalDiskGiBExplanationPath},
+  objectTB: {
     isOptional: true,
     path: (condition) => (condition ? `bill.${condition}.objectTB.plan` : "totals.objectTB.plan")
-  }
-];
+  },
+  upfront: {isOptional: true, path: createCostPath("atStart", "upfront")},
+  monthly: {path: createCostPath("eachMonth", "eachMonth")},
+  amortized: {isOptional: true, path: createCostPath("month", "month")}
+};
 
-const costColumns: readonly (NumberColumn & {readonly key: BomCostColumnKey})[] = [
-  {key: "upfront", heading: "Upfront", isOptional: true, path: createCostPath("atStart", "upfront")},
-  {key: "monthly", heading: "Monthly", path: createCostPath("eachMonth", "eachMonth")},
-  {key: "amortized", heading: "Amortized monthly", isOptional: true, path: createCostPath("month", "month")}
-];
+const hardwareColumns = bomHardwareColumns.map((column) => ({...column, ...cellSettings[column.key]}));
+const costColumns = bomCostColumns.map((column) => ({...column, ...cellSettings[column.key]}));
 
 const noTotals = sumBomLines([]);
 

@@ -6,7 +6,7 @@ import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-def
 import {formatScenarioQuery, parseScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
 import {resolvePriceBookId} from "../../src/lib/inputs/scenario/scenario.js";
 import {plan} from "../../src/lib/model/plan/plan.js";
-import {formatDetailedBomCsv} from "../../src/lib/outputs/plan.js";
+import {formatDetailedBomCsv} from "../../src/lib/outputs/released/plan-file.js";
 import {catalog, pricedCatalog} from "../support/library.js";
 import {schemaProblems} from "../support/plan-schema.js";
 import {formatVectorPlan, vectors, withoutVersion} from "../support/vectors.js";

@@ -17,7 +17,7 @@ export function createBomDownloadMenu(): HTMLElement {
     createWorkbookDownloadButton(),
     createQuoteDownloadButton("Request for quote (Excel): for vendors, without prices"),
     createPlanDownloadButton("Plan (JSON): all results, for scripts", "plan", "json", async (plan, catalog) => {
-      const {formatPlanJson} = await import("../../lib/outputs/plan.js");
+      const {formatPlanJson} = await import("../../lib/outputs/released/plan-file.js");
       const today = getTodaysPlan(plan);
       return formatPlanJson(today, catalog, await simulateCost(today, catalog), getTodayIsoDate());
     })

@@ -8,7 +8,7 @@ import {createDownloadMenu} from "../files.js";
 import {ask} from "../workers/ask.js";
 import {computeMonthlyGrowthForecastSync} from "./forecast.js";
 
-const loadExports = () => import("../../lib/outputs/growth.js");
+const loadExports = () => import("../../lib/outputs/released/growth-csv.js");
 
 export function createLimitsDownloadMenu(): HTMLElement {
   return createDownloadMenu(

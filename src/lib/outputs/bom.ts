@@ -3,14 +3,16 @@
 import {
   ALREADY_PAID_BOM_LINE_ID,
   type Bom,
+  type BomCostColumnKey,
   type BomLine,
   type BuildBomOptions,
   buildBom,
   createCostOnlyLine,
-  getBomLineTotal,
   getBomTierName,
   PREPURCHASED_HARDWARE_BOM_LINE_ID
 } from "../analyses/bom/bom.js";
+import {bomCostColumns, bomHardwareColumns} from "../analyses/bom/columns.js";
+import {sumBomLines} from "../analyses/bom/groups.js";
 import {
   type FirstOrder,
   formatFullestResource,
@@ -24,6 +26,7 @@ import type {Currency} from "../common/text/currency.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import type {Plan} from "../model/plan/plan.js";
 import {FULLEST_RESOURCE_HEADING} from "./purchases.js";
+import {sortBomColumns} from "./released/bom-columns.js";
 
 /** A BOM line, or a purchase in the form of one. */
 type BomCsvRow = BomLine & {readonly purchase?: Purchase};
@@ -46,22 +49,23 @@ export function formatBomAsCsv({lines, currency, scope, overrides}: Bom, purchas
   const otherRows = lines.filter(({id}) => !purchaseRows.some((row) => row.id === id));
   const columns = buildBomColumns(currency);
 
-  return renderCsv<BomCsvRow>(
-    {
-      Scope: ({id}) =>
-        id === PREPURCHASED_HARDWARE_BOM_LINE_ID
-          ? "For growth"
-          : id === ALREADY_PAID_BOM_LINE_ID
-            ? "Owned or approved"
-            : scope,
-      ...columns,
-      Tier: (row) => (row.purchase && isHardwarePurchase(row.purchase) ? "Servers" : columns.Tier?.(row)),
-      ...(overrides && {Overrides: () => overrides}),
-      ...buildShortfallColumn(lines),
-      ...buildInstallerColumn(lines),
-      ...(purchases.length > 0 && {...buildCostNoteColumn(purchases), ...buildPurchaseColumns(currency)}),
-      ...buildExistingColumn(lines, purchases)
-    },
+  const all: ColumnDefinitions<BomCsvRow> = {
+    Scope: ({id}) =>
+      id === PREPURCHASED_HARDWARE_BOM_LINE_ID
+        ? "For growth"
+        : id === ALREADY_PAID_BOM_LINE_ID
+          ? "Owned or approved"
+          : scope,
+    ...columns,
+    Tier: (row) => (row.purchase && isHardwarePurchase(row.purchase) ? "Servers" : columns.Tier?.(row)),
+    ...(overrides && {Overrides: () => overrides}),
+    ...buildShortfallColumn(lines),
+    ...buildInstallerColumn(lines),
+    ...(purchases.length > 0 && {...buildCostNoteColumn(purchases), ...buildPurchaseColumns(currency)}),
+    ...buildExistingColumn(lines, purchases)
+  };
+  return renderCsv(
+    sortBomColumns(all, currency.code),
     purchases.some(isHardwarePurchase) ? [...purchaseRows, ...otherRows] : [...otherRows, ...purchaseRows]
   );
 }
@@ -151,7 +155,7 @@ export function buildInstallerColumn(lines: readonly BomLine[]): ColumnDefinitio
 /** Returns the BOM's columns for the CSV file and for the BOM sheet of the workbook. */
 export function buildBomColumns(currency: Currency): ColumnDefinitions<BomCsvRow> {
   // An item without a price has empty cells, because 0 would read as free.
-  const cost = (key: "upfront" | "monthly" | "amortized") => (row: BomCsvRow) => {
+  const cost = (key: BomCostColumnKey) => (row: BomCsvRow) => {
     const {purchase} = row;
     const isUnpriced = purchase ? purchase.unitPrice === undefined && !purchase.includedWith : row.isUnpriced;
     return isUnpriced && !row[key] ? undefined : row[key];
@@ -165,20 +169,16 @@ export function buildBomColumns(currency: Currency): ColumnDefinitions<BomCsvRow
     Item: ({item}) => item,
     "Runs on": ({runsOn}) => runsOn,
     "Prerequisites (not priced)": ({prerequisites}) => prerequisites?.join("; "),
-    Quantity: ({quantity}) => quantity || "",
     "vCPU each": ({vcpu}) => vcpu || "",
     "RAM each (GiB)": ({memoryGiB}) => memoryGiB || "",
     "Disk each (GiB)": ({diskGiB}) => diskGiB || "",
-    "Total vCPU": (line) => getBomLineTotal(line, "vcpu") || "",
-    "Total RAM (GiB)": (line) => getBomLineTotal(line, "memoryGiB") || "",
-    "Total disk (GiB)": (line) => getBomLineTotal(line, "diskGiB") || "",
-    "Object storage (TB)": ({objectTB}) => objectTB || "",
+    ...Object.fromEntries(
+      bomHardwareColumns.map(({key, fileHeading}) => [fileHeading, (line: BomLine) => sumBomLines([line])[key] || ""])
+    ),
     "Min. IOPS per disk": ({iops}) => iops,
     "Max. p99 write latency (ms)": ({latencyMs}) => latencyMs,
     "Min. etcd sequential IOPS": ({sequentialIops}) => sequentialIops,
     "Min. etcd throughput (MB/s)": ({throughputMBps}) => throughputMBps,
-    [`Upfront (${currency.code})`]: cost("upfront"),
-    [`Monthly (${currency.code})`]: cost("monthly"),
-    [`Amortized monthly (${currency.code})`]: cost("amortized")
+    ...Object.fromEntries(bomCostColumns.map(({key, heading}) => [`${heading} (${currency.code})`, cost(key)]))
   };
 }

@@ -1,4 +1,4 @@
-// Formats the ranked designs and the ways to save as a terminal report, JSON or CSV.
+// Formats the ranked designs and the ways to save as a terminal report.
 
 import {describeDesignVerdict} from "../analyses/designs/assessment/assess.js";
 import {describeBudgetCoverage} from "../analyses/designs/assessment/budget.js";
@@ -6,14 +6,13 @@ import {formatMinutes, type RequirementMiss} from "../analyses/designs/assessmen
 import {describeUnpricedWan} from "../analyses/designs/assessment/wan.js";
 import type {Offer} from "../analyses/designs/offers/offer.js";
 import type {DesignReport} from "../analyses/designs/report.js";
-import type {RankedDesign} from "../analyses/designs/search.js";
 import {type Currency, convertDollarAmountsInText, formatUsdInCurrency} from "../common/text/currency.js";
-import {formatCsv, formatList, formatPercent, joinParagraphs, lowerFirst, upperFirst} from "../common/text/format.js";
+import {formatList, formatPercent, joinParagraphs, lowerFirst, upperFirst} from "../common/text/format.js";
 import {formatBulletList, formatTerminalTable, formatTitledSection, wrapText} from "../common/text/terminal.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {formatTcoLabel} from "../model/cost/cost.js";
-import {formatFlagsForText, listFlags} from "./flags-to-add.js";
+import {formatFlagsForText} from "./flags-to-add.js";
 
 /** Formats the requirements that a plan misses as a section, or returns "" if it misses none. */
 export function formatMissedRequirements(misses: readonly RequirementMiss[], currency: Currency): string {
@@ -91,73 +90,4 @@ export function formatDesignReport(
     formatTitledSection("Closest options", formatBulletList(remedies)),
     formatWaysToSave(savings, months, currency, given)
   );
-}
-
-/** Adds the flags that, appended to the searched command line, reproduce each design, saving and relaxation. */
-export function buildDesignsJson(
-  {designs, savings, relaxations, withinBudget, cheaperDesign, ...rest}: DesignReport,
-  given: ScenarioInput = {}
-): object {
-  const withFlags = <Row extends {readonly changes: ScenarioInput}>(row: Row) => ({
-    ...row,
-    flags: listFlags(row.changes, given).join(" ")
-  });
-  return {
-    schema: "headroom.designs/1",
-    ...rest,
-    designs: designs.map(({tcoParts: _, ...design}) => withFlags(design)),
-    relaxations: relaxations.map(withFlags),
-    savings: savings.map(toReleasedSaving).map(withFlags),
-    withinBudget: withinBudget && withFlags(withinBudget),
-    cheaperDesign: cheaperDesign && withFlags(toReleasedOffer(cheaperDesign)),
-    largerStart: null
-  };
-}
-
-const toReleasedSaving = ({id, label, note, changes, design, addedUsd}: Offer) => ({
-  id,
-  label,
-  tradeOff: note,
-  changes,
-  tco: design.tco,
-  savingUsd: -addedUsd
-});
-
-const toReleasedOffer = ({label, note, changes, design, addedUsd}: Offer) => ({
-  label,
-  effect: note,
-  changes,
-  tco: design.tco,
-  addedUsd
-});
-
-/** Returns a design as one flat row. */
-function toDesignRow(design: RankedDesign, index: number, given: ScenarioInput) {
-  return {
-    rank: index + 1,
-    design: design.name,
-    details: design.details,
-    recommended: design.isRecommended,
-    current: design.isCurrent,
-    meets_requirements: design.meetsRequirements,
-    problems: describeDesignVerdict(design),
-    layout: design.layout,
-    management_clusters: design.managementClusters,
-    final_management_clusters: design.finalManagementClusters,
-    failover_reserve: design.failoverReserve,
-    upfront_usd: design.upfront,
-    monthly_usd: design.monthly,
-    amortized_monthly_usd: design.amortizedMonthly,
-    tco_usd: design.tco,
-    rto_minutes: Math.round(design.recoveryMinutes),
-    blast_radius_percent: Math.round(1_000 * design.blastRadius) / 10,
-    flags: listFlags(design.changes, given).join(" "),
-    region_blast_radius_percent: Math.round(1_000 * design.regionBlastRadius) / 10,
-    lowest_cost: design.isLowestCost
-  };
-}
-
-export function formatDesignsCsv({designs}: DesignReport, given: ScenarioInput = {}): string {
-  const rows = designs.map((design, index) => toDesignRow(design, index, given));
-  return formatCsv(Object.keys(rows[0] ?? {}), rows);
 }

@@ -2,6 +2,7 @@
 
 import {groups} from "d3-array";
 import {type Bom, bomCostColumnKeys, buildBom, describeExistingNodes, isFirstOrderLineId} from "../analyses/bom/bom.js";
+import {bomCostColumns, bomHardwareColumns} from "../analyses/bom/columns.js";
 import {getRequiredDiskGiB} from "../analyses/bom/disk-targets.js";
 import {
   type BomGroup,
@@ -202,10 +203,12 @@ function bomSection(
   details = false
 ): string {
   const isAmortized = bom.lines.some(({amortized, monthly}) => amortized !== monthly);
+  // The specification gives the size of the object storage.
+  const hardwareColumns = bomHardwareColumns.filter(({key}) => key !== "objectTB");
   const row = (name: string, sizes: readonly string[], totals: BomTotals) => [
     name,
     sizes.join("\n"),
-    ...[totals.vms, totals.vcpu, totals.memoryGiB, totals.diskGiB].map(formatWhole),
+    ...hardwareColumns.map(({key}) => formatWhole(totals[key])),
     ...bomCostColumnKeys.map((key) =>
       key === "amortized" && !isAmortized ? "" : formatCost(totals[key], bom.currency)
     )
@@ -232,20 +235,23 @@ function bomSection(
 
   const countHeading =
     (plan.cost && plan.cost.priceBook !== "onprem") || getMachineNoun(bom.lines) !== "VM" ? "COUNT" : "VMs";
-  const hardwareHeadings = [countHeading, "vCPU", "RAM\n(GiB)", "DISK\n(GiB)"];
+  const headings = [...hardwareColumns, ...bomCostColumns].map(({key, heading}) =>
+    key === "vms" ? countHeading : toTerminalHeading(heading)
+  );
   const reserve = forecast && formatHardwareToReserveNow(forecast);
   return formatTitledSection(
     `Bill of materials (${describeManagementClusters(plan, catalog, getSizingMethodTraits(plan.scenario).usesScaleTiers)})`,
-    formatTerminalTable(
-      ["TIER", "SPECIFICATION", ...hardwareHeadings, "UPFRONT", "MONTHLY", "AMORTIZED\nMONTHLY"],
-      rows
-    ),
+    formatTerminalTable(["TIER", "SPECIFICATION", ...headings], rows),
     reserve && wrapText(reserve),
     details && wrapText(`${describePrerequisites(plan)} ${describeEtcdDiskTargets(plan)}`.trim()),
     details && wrapText(describeTiersOmittedByInstaller(bom.lines, plan.scenario)),
     details && wrapText(describeNkpClusterGuidance(plan, catalog, forecast?.growth.today))
   );
 }
+
+/** Puts each word of a heading on a line of its own, in capitals unless it is a unit such as "vCPU" or "(GiB)". */
+const toTerminalHeading = (heading: string): string =>
+  heading.replace(/\b[A-Z]?[a-z]+\b/g, (word) => word.toUpperCase()).replaceAll(" ", "\n");
 
 /** Rounds an amount to an integer and formats it. Returns "" for 0. */
 function formatWhole(amount: number): string {

@@ -2,6 +2,7 @@
 
 import writeExcelFile, {type Row} from "write-excel-file/universal";
 import {type BomLine, buildBom} from "../analyses/bom/bom.js";
+import {bomCostColumns, bomHardwareColumns} from "../analyses/bom/columns.js";
 import {isHardwarePurchase, listPurchases, type Purchase} from "../analyses/bom/purchases.js";
 import {listScenarioSettingsForPrintout} from "../analyses/compare/assumptions.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
@@ -24,6 +25,7 @@ import {type buildPurchaseOrderRows, defineQuoteSheet} from "./order.js";
 import {renderItemText} from "./order-row.js";
 import {definePurchaseSheet, getPurchasesTitle} from "./purchases.js";
 import {buildQuoteRequestRows} from "./quote-request.js";
+import {sortBomColumns} from "./released/bom-columns.js";
 import {defineScheduleSheet} from "./schedule.js";
 import {buildExcelRows, excelFormulaResultCachePlugin} from "./sheet.js";
 import {
@@ -89,24 +91,27 @@ export function buildPlanWorkbook(
 
 function buildBomRows(plan: Plan, purchases: readonly Purchase[], {money}: GrowthForecast, currency: Currency): Row[] {
   const {lines} = buildBom(plan, {currency, addedPurchase: findExtraHostPurchase(plan, money)});
-  const costs = ["Upfront", "Monthly", "Amortized monthly"].map((name) => `${name} (${currency.code})`);
+  const costs = bomCostColumns.map(({heading}) => `${heading} (${currency.code})`);
   const products = {
     "Total vCPU": ["Quantity", "vCPU each"],
     "Total RAM (GiB)": ["Quantity", "RAM each (GiB)"],
     "Total disk (GiB)": ["Quantity", "Disk each (GiB)"]
   } as const;
-  const sums = ["Quantity", ...Object.keys(products), "Object storage (TB)", ...costs];
+  const sums = [...bomHardwareColumns.map(({fileHeading}) => fileHeading), ...costs];
   const numberFormats = Object.fromEntries(sums.map((name) => [name, costs.includes(name) ? "usd" : "whole"] as const));
 
   return buildExcelRows<BomLine>(
     {
-      columns: {
-        ...buildBomColumns(currency),
-        ...buildShortfallColumn(lines),
-        ...buildInstallerColumn(lines),
-        ...(purchases.some(isHardwarePurchase) && buildCostNoteColumn(purchases)),
-        ...buildExistingColumn(lines)
-      },
+      columns: sortBomColumns(
+        {
+          ...buildBomColumns(currency),
+          ...buildShortfallColumn(lines),
+          ...buildInstallerColumn(lines),
+          ...(purchases.some(isHardwarePurchase) && buildCostNoteColumn(purchases)),
+          ...buildExistingColumn(lines)
+        },
+        currency.code
+      ),
       numberFormats: {...numberFormats, "Object storage (TB)": "tenths"},
       products,
       sums

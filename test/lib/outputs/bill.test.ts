@@ -3,7 +3,7 @@ import {describe, expect, test} from "vitest";
 import {defineColumn} from "../../../src/lib/common/text/columns.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
 import {buildDetailedBomColumns, type DetailedBomRow} from "../../../src/lib/outputs/detailed-bom.js";
-import {formatDetailedBomCsv} from "../../../src/lib/outputs/plan.js";
+import {formatDetailedBomCsv} from "../../../src/lib/outputs/released/plan-file.js";
 import {pricedCatalog} from "../../support/library.js";
 
 describe("custom BOM columns", () => {

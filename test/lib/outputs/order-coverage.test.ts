@@ -5,7 +5,7 @@ import {parseScenarioQuery} from "../../../src/lib/inputs/scenario/link.js";
 import {withFleetSize} from "../../../src/lib/model/fleet/projection.js";
 import {getPlanHardwareTotals, type Plan, plan} from "../../../src/lib/model/plan/plan.js";
 import {buildPurchaseOrderRows, type PurchaseOrderRow} from "../../../src/lib/outputs/order.js";
-import {listReleasedPurchases} from "../../../src/lib/outputs/released-purchases.js";
+import {listReleasedPurchases} from "../../../src/lib/outputs/released/purchases.js";
 import {operations, pricedCatalog} from "../../support/library.js";
 
 const catalog = await pricedCatalog("onprem");

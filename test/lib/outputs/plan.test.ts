@@ -3,7 +3,7 @@ import {describe, expect, test} from "vitest";
 import {simulateCostPercentiles} from "../../../src/lib/analyses/risk/risk.js";
 import {resolvePriceBookId} from "../../../src/lib/inputs/scenario/scenario.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
-import {buildPlanFile} from "../../../src/lib/outputs/plan.js";
+import {buildPlanFile} from "../../../src/lib/outputs/released/plan-file.js";
 import {catalog, pricedCatalog} from "../../support/library.js";
 import {schemaProblems} from "../../support/plan-schema.js";
 import {catalogs as books} from "../../support/priced.js";

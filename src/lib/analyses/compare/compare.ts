@@ -22,7 +22,6 @@ import {createNotice} from "../../notices/notice.js";
 import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
 import {failureScopes} from "../failure/losses.js";
 import {type FailureAnalysisRow, findWorstFailure, getRecoveryMinutes} from "../failure/messages.js";
-import type {ExportedGrowthForecast} from "../growth/exported-forecast.js";
 import {
   computeDepreciationInWholeUsd,
   type ForecastCostTotals,
@@ -36,8 +35,8 @@ export interface NamedPlanToCompare {
   readonly plan: Plan;
   /** The catalog that the plan was made with, including its price book. */
   readonly catalog: Catalog;
-  /** The plan's growth forecast. It is missing if the scenario does not specify growth. */
-  readonly growthSummary?: ExportedGrowthForecast;
+  /** The amortized cost of the plan's forecast. It is missing if the scenario does not specify growth. */
+  readonly growthSummary?: {readonly outlook: {readonly total: number | undefined}};
   readonly money?: ForecastCostTotals | undefined;
 }
 

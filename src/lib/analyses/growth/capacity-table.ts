@@ -33,7 +33,7 @@ import type {GrowthForecastMonth} from "./forecast-month.js";
 import {
   type CapacityShortage,
   getBomRunway,
-  getReleasedRunway,
+  getElasticRunway,
   getRunway,
   keepsMachinesPerCluster,
   type Runway
@@ -110,7 +110,7 @@ export function forecastRemainingCapacity(
 export function computeCurrentRemainingCapacity(scenario: Scenario, catalog: Catalog): RemainingCapacityForecast {
   const growth = resolveGrowth(scenario, catalog);
   const forecast = buildForecast({...growth, settings: {...growth.settings, horizon: 0}}, catalog);
-  return forecastRemainingCapacity(forecast, getReleasedRunway(forecast));
+  return forecastRemainingCapacity(forecast, getElasticRunway(forecast));
 }
 
 /** A resource is distant if it carries this many times the fleet at which the first one runs out. */

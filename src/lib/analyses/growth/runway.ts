@@ -95,8 +95,8 @@ export const getBomRunway = memoize((forecast: GrowthForecast): Runway => {
   return isOwned && includesOrder ? createRunway(forecast, keepsPools, periods) : getRunway(forecast);
 });
 
-/** Returns the runway of the `room` fields in JSON, for which automatic pools are enlarged on any infrastructure. */
-export const getReleasedRunway = memoize(
+/** Returns the runway if automatic pools are enlarged as needed, on any infrastructure. */
+export const getElasticRunway = memoize(
   (forecast: GrowthForecast): Runway =>
     runsOnKnownHosts(forecast.current) ? getRunway(forecast) : createRunway(forecast, false)
 );

@@ -1,24 +1,14 @@
 // Prices the servers and hard drives that the user has paid for at their recorded price. Only further ones cost today's.
 
 import {sum} from "d3-array";
-import type {LowPlanHigh} from "../../common/engine/estimates.js";
-import {defineVariadicFormula} from "../../common/engine/formula.js";
-import {
-  createValueCitingScenarioField,
-  evaluateAsNumbers,
-  figure,
-  type ModelValue,
-  toLowPlanHigh
-} from "../../common/engine/value.js";
+import {evaluateAsNumbers} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getOwnedHardware, type Prepayment} from "../../inputs/scenario/approval.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
+import type {PaidLot} from "./average-price.js";
 import {countOwnedServers, listOwnedServers} from "./owned-servers.js";
 import {getRegionCatalog} from "./pricing.js";
 import {getServerModelCostParameter} from "./server-models.js";
-
-/** Servers or sets of drives that were bought together, and the USD that each cost. */
-export type PaidLot = Pick<Prepayment, "units" | "upfrontPerUnit">;
 
 /** Returns the `kind` of servers or drives. Hard drives fit any model. */
 export const getHardwareKind = (family: string, region: string, model = ""): string =>
@@ -53,34 +43,6 @@ function limitLots(lots: readonly PaidLot[], held: number): PaidLot[] {
     const left = held - sum(lots.slice(0, index), (lot) => lot.units);
     return left > 0 ? {units: Math.min(units, left), upfrontPerUnit} : [];
   });
-}
-
-/** The operands are the count and today's price, followed by the units and price of each lot. */
-const averagePriceFormula = defineVariadicFormula((count, price, ...lots) => {
-  const terms: string[] = [];
-  let rest = count;
-  for (let index = 0; index < lots.length; index += 2) {
-    terms.push(`min(max(0, ${rest}), ${lots[index]}) × ${lots[index + 1]}`);
-    rest += ` − ${lots[index]}`;
-  }
-  return `(${terms.join(" + ")} + max(0, ${rest}) × ${price}) / max(1, ${count})`;
-});
-
-/** Returns the average USD per unit of `count` servers or sets of drives, of which some are paid for. */
-export function averagePaidPrice(
-  price: ModelValue,
-  count: LowPlanHigh<ModelValue>,
-  paid: readonly PaidLot[]
-): LowPlanHigh<ModelValue> {
-  const lots = paid.flatMap(({units, upfrontPerUnit}) => [
-    createValueCitingScenarioField("approved", "Already paid for", "hosts", units),
-    createValueCitingScenarioField("approved", "Price paid", "USD", upfrontPerUnit)
-  ]);
-  return toLowPlanHigh(
-    lots.length
-      ? figure("Average price, including earlier purchases", "USD", averagePriceFormula, count, price, ...lots)
-      : price
-  );
 }
 
 /** Returns the USD that one more server of a model, or one more set of drives, costs today. It is 0 in a cloud. */

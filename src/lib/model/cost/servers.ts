@@ -20,8 +20,8 @@ import {
 import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
 import {listFleetProviders} from "../../inputs/scenario/region-providers.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
+import {averagePaidPrice, type PaidLot} from "./average-price.js";
 import {countLicensedCores} from "./licensed-cores.js";
-import {averagePaidPrice, type PaidLot} from "./paid-prices.js";
 import {cacheByRates} from "./price-cache.js";
 import {
   createCostLine,

@@ -1,9 +1,9 @@
 import {describe, expect, test} from "vitest";
 import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
-import {buildExportedGrowthForecast} from "../../../../src/lib/analyses/growth/exported-forecast.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {buildExportedGrowthForecast} from "../../../../src/lib/outputs/released/exported-forecast.js";
 import {aws, onprem} from "../../../support/priced.js";
 
 const TODAY = "2026-12-22";

@@ -5,7 +5,7 @@ import {forecastGrowthWithP90Budget} from "../../../../src/lib/analyses/risk/bud
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {subtractLeadTime} from "../../../../src/lib/model/fleet/projection.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {addPurchaseNumber, listReleasedPurchases} from "../../../../src/lib/outputs/released-purchases.js";
+import {addPurchaseNumber, listReleasedPurchases} from "../../../../src/lib/outputs/released/purchases.js";
 import {catalog} from "../../../support/library.js";
 import {aws, onprem} from "../../../support/priced.js";
 

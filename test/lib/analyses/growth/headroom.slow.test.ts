@@ -15,9 +15,9 @@ import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.j
 import {addMonths} from "../../../../src/lib/model/base/forecast-dates.js";
 import {evaluateFleet} from "../../../../src/lib/model/fleet/resolve-design.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
-import {buildPlanFile} from "../../../../src/lib/outputs/plan.js";
-import {toReleasedCapacityForecast} from "../../../../src/lib/outputs/released-forecast.js";
-import {listReleasedPurchases} from "../../../../src/lib/outputs/released-purchases.js";
+import {toReleasedCapacityForecast} from "../../../../src/lib/outputs/released/forecast.js";
+import {buildPlanFile} from "../../../../src/lib/outputs/released/plan-file.js";
+import {listReleasedPurchases} from "../../../../src/lib/outputs/released/purchases.js";
 import {catalogs as books} from "../../../support/priced.js";
 import {scenario} from "../../../support/scenarios.js";
 import {tries} from "../../../support/tries.js";

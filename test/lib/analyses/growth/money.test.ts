@@ -8,11 +8,12 @@ import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.j
 import {roundPreservingTotal} from "../../../../src/lib/model/cost/cost.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {formatCostCsv} from "../../../../src/lib/outputs/cost.js";
-import {formatForecastReport, formatPaymentsCsv} from "../../../../src/lib/outputs/growth.js";
+import {formatForecastReport} from "../../../../src/lib/outputs/growth.js";
 import {buildDecisionMemoSpreadsheetRows} from "../../../../src/lib/outputs/memo.js";
 import {formatPurchaseOrderCsv} from "../../../../src/lib/outputs/order.js";
-import {formatDetailedBomCsv} from "../../../../src/lib/outputs/plan.js";
 import {formatPlanReport} from "../../../../src/lib/outputs/plan-text.js";
+import {formatPaymentsCsv} from "../../../../src/lib/outputs/released/growth-csv.js";
+import {formatDetailedBomCsv} from "../../../../src/lib/outputs/released/plan-file.js";
 import {catalog, operations, pricedCatalog, pricedCatalogs} from "../../../support/library.js";
 import {scenario, withServices} from "../../../support/scenarios.js";
 import {tries} from "../../../support/tries.js";

@@ -5,7 +5,7 @@ import {describe, expect, test} from "vitest";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {listReleasedPurchases} from "../../../../src/lib/outputs/released-purchases.js";
+import {listReleasedPurchases} from "../../../../src/lib/outputs/released/purchases.js";
 import {aws, onprem} from "../../../support/priced.js";
 
 const TODAY = "2026-12-28";

@@ -4,7 +4,6 @@ import {csvParse} from "d3-dsv";
 import {describe, expect, test} from "vitest";
 import {approvePlan} from "../../../../src/lib/analyses/growth/approve.js";
 import {forecastRemainingCapacity} from "../../../../src/lib/analyses/growth/capacity-table.js";
-import {selectExportedParts} from "../../../../src/lib/analyses/growth/exported-forecast.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {describeMigrations} from "../../../../src/lib/analyses/growth/migrations.js";
 import {buildOrderSchedule, buildOrderTable} from "../../../../src/lib/analyses/growth/orders/table.js";
@@ -17,6 +16,7 @@ import {evaluateFleet} from "../../../../src/lib/model/fleet/resolve-design.js";
 import {scaleScenarioToClusterCount} from "../../../../src/lib/model/placement/placement.js";
 import {fillEmptiest} from "../../../../src/lib/model/placement/retained.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
+import {selectExportedParts} from "../../../../src/lib/outputs/released/exported-forecast.js";
 import {formatScheduleCsv} from "../../../../src/lib/outputs/schedule.js";
 import {pricedCatalogs} from "../../../support/library.js";
 

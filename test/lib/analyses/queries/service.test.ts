@@ -1,6 +1,5 @@
 import {describe, expect, test} from "vitest";
 import {forecastRemainingCapacity} from "../../../../src/lib/analyses/growth/capacity-table.js";
-import {buildExportedGrowthForecast} from "../../../../src/lib/analyses/growth/exported-forecast.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {getBomRunway} from "../../../../src/lib/analyses/growth/runway.js";
 import type {PlannerQueryInputs} from "../../../../src/lib/analyses/queries/context.js";
@@ -16,6 +15,7 @@ import {
   type SimulationOutcomeId
 } from "../../../../src/lib/analyses/risk/sensitivity.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {buildExportedGrowthForecast} from "../../../../src/lib/outputs/released/exported-forecast.js";
 import {catalog, priceBook} from "../../../support/library.js";
 import {onprem as priced} from "../../../support/priced.js";
 

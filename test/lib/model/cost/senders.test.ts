@@ -11,7 +11,8 @@ import {aws} from "../../../support/priced.js";
 
 // 100 clusters × 20,000 series / 30 s × 2,628,000 s × 50 bytes × 2 replicas / 2^30 = 16,317 GiB of remote write.
 const WRITTEN_GIB = 16_317;
-const fleet: ScenarioInput = {clusters: 100, seriesPerCluster: 20_000, centraliseMetrics: true};
+// Without lookahead, a Prometheus pair ingests them.
+const fleet: ScenarioInput = {clusters: 100, seriesPerCluster: 20_000, centraliseMetrics: true, lookahead: "none"};
 
 const planFleet = (input: ScenarioInput) => plan({...fleet, ...input}, getCatalog(input));
 const listLines = (input: ScenarioInput) => planFleet(input).cost?.lines.filter(({kind}) => kind === "transfer") ?? [];

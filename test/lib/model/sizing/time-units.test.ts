@@ -36,7 +36,10 @@ describe("time unit conversions in the demand model", () => {
     } as const;
     const {series, prometheusDiskGB, objectStorageTB} = planDemand({...retention, centraliseMetrics: true}).fleet;
     const bytesADay = series.likely * (DAY / 60) * constant("bytes-per-sample");
-    expect((prometheusDiskGB.likely * 1e9) / bytesADay).toBeCloseTo(20, 6);
+    // The newest hours are also in the WAL and the head chunks.
+    const headDays =
+      (constant("head-hours") / 24) * (1 + constant("wal-bytes-per-sample") / constant("bytes-per-sample"));
+    expect((prometheusDiskGB.likely * 1e9) / bytesADay).toBeCloseTo(20 + headDays, 6);
     // Both replicas upload, and a block is kept until its newest sample expires.
     expect((objectStorageTB.likely * 1e12) / bytesADay / 2).toBeCloseTo(90 + constant("object-days-beyond"), 6);
   });

@@ -1,11 +1,11 @@
 // Builds the `lasts` of a plan's JSON from the capacity of the hardware that it requires today.
 
-import type {Catalog} from "../inputs/catalog/tables.js";
-import {scaleScenarioToClusterCount} from "../model/placement/placement.js";
-import {countManageableClusters, getCapacity} from "../model/plan/capacity.js";
-import {getPlanHardwareTotals, getServerModel, plan} from "../model/plan/plan.js";
-import {limitKinds} from "../model/plan/resource-uses.js";
-import type {Plan} from "../model/plan/values.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {scaleScenarioToClusterCount} from "../../model/placement/placement.js";
+import {countManageableClusters, getCapacity} from "../../model/plan/capacity.js";
+import {getPlanHardwareTotals, getServerModel, plan} from "../../model/plan/plan.js";
+import {limitKinds} from "../../model/plan/resource-uses.js";
+import type {Plan} from "../../model/plan/values.js";
 
 export interface MaxSupportedWorkloadClusters {
   /** The largest number of workload clusters that the planned hardware supports as it is. */

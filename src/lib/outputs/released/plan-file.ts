@@ -1,42 +1,42 @@
 // Exports a plan as JSON, and its detailed BOM as CSV.
 
-import {type PlanV2, toPlanV2} from "../analyses/explain/released-plan.js";
-import {analyzeZoneClusterAndRegionOutages} from "../analyses/failure/failure.js";
-import type {FailureAnalysis} from "../analyses/failure/messages.js";
-import type {ActionPlanStep} from "../analyses/growth/actions.js";
-import {approvePlan} from "../analyses/growth/approve.js";
-import {computeCurrentRemainingCapacity, type RemainingCapacityForecast} from "../analyses/growth/capacity-table.js";
-import {selectExportedParts} from "../analyses/growth/exported-forecast.js";
-import {forecastGrowth} from "../analyses/growth/forecast.js";
-import type {HardwareAndCostForecast} from "../analyses/growth/hardware-outlook.js";
-import type {P10P50P90, P10P90Interval} from "../analyses/risk/summary.js";
-import {roundToCents} from "../common/engine/formula-compiler.js";
-import {defineLazyProperties, evaluateAsNumbers, lazy} from "../common/engine/value.js";
+import {analyzeZoneClusterAndRegionOutages} from "../../analyses/failure/failure.js";
+import type {FailureAnalysis} from "../../analyses/failure/messages.js";
+import type {ActionPlanStep} from "../../analyses/growth/actions.js";
+import {approvePlan} from "../../analyses/growth/approve.js";
+import {computeCurrentRemainingCapacity, type RemainingCapacityForecast} from "../../analyses/growth/capacity-table.js";
+import {forecastGrowth} from "../../analyses/growth/forecast.js";
+import type {P10P50P90, P10P90Interval} from "../../analyses/risk/summary.js";
+import {roundToCents} from "../../common/engine/formula-compiler.js";
+import {defineLazyProperties, evaluateAsNumbers, lazy} from "../../common/engine/value.js";
 import {
   type ColumnDefinitions,
   defineConstantValueColumns,
   expandToLowPlanHighColumns,
   pickColumns,
   renderCsv
-} from "../common/text/columns.js";
-import {roundToThreeDigits} from "../common/text/format.js";
-import type {Catalog} from "../inputs/catalog/tables.js";
-import type {Approval} from "../inputs/scenario/approval.js";
-import type {Scenario} from "../inputs/scenario/fields.js";
-import {CURRENT_DEFAULTS_VERSION} from "../inputs/scenario/legacy-defaults.js";
-import {GLOBAL_REGION} from "../inputs/scenario/parse.js";
-import {findMachines, listExpenses} from "../model/cost/bom-costs.js";
-import {getCloudCommitmentTerm} from "../model/cost/cost.js";
-import {getMachineProvisioningSpeed} from "../model/demand/controllers.js";
-import {estimateSeriesPerWorkloadCluster} from "../model/demand/demand.js";
-import {specifiesGrowth} from "../model/fleet/projection.js";
-import type {Plan} from "../model/plan/plan.js";
-import {listUnmergedBomRows, splitBomUsageIntoCapiAndPlatform} from "../model/plan/roll-up.js";
-import {listNotices} from "../notices/plan-notices.js";
-import {buildDetailedBomColumns, type DetailedBomRow} from "./detailed-bom.js";
-import {type ReleasedCapacityForecast, toReleasedCapacityForecast} from "./released-forecast.js";
-import type {MaxSupportedWorkloadClusters} from "./released-lasts.js";
-import {describeHowLongPlanLasts} from "./released-lasts.js";
+} from "../../common/text/columns.js";
+import {roundToThreeDigits} from "../../common/text/format.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {Approval} from "../../inputs/scenario/approval.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
+import {CURRENT_DEFAULTS_VERSION} from "../../inputs/scenario/legacy-defaults.js";
+import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
+import {findMachines, listExpenses} from "../../model/cost/bom-costs.js";
+import {getCloudCommitmentTerm} from "../../model/cost/cost.js";
+import {getMachineProvisioningSpeed} from "../../model/demand/controllers.js";
+import {estimateSeriesPerWorkloadCluster} from "../../model/demand/demand.js";
+import {specifiesGrowth} from "../../model/fleet/projection.js";
+import type {Plan} from "../../model/plan/plan.js";
+import {listUnmergedBomRows, splitBomUsageIntoCapiAndPlatform} from "../../model/plan/roll-up.js";
+import {listNotices} from "../../notices/plan-notices.js";
+import {buildDetailedBomColumns, type DetailedBomRow} from "../detailed-bom.js";
+import {selectExportedParts} from "./exported-forecast.js";
+import {type ReleasedCapacityForecast, toReleasedCapacityForecast, toReleasedCapacityRows} from "./forecast.js";
+import type {MaxSupportedWorkloadClusters} from "./lasts.js";
+import {describeHowLongPlanLasts} from "./lasts.js";
+import type {HardwareAndCostForecast} from "./outlook.js";
+import {type PlanV2, toPlanV2} from "./plan.js";
 
 /**
  * The settings whose "auto" value is replaced by the calculated number in a plan's JSON, for backward compatibility.
@@ -98,7 +98,12 @@ export function buildPlanFile(plan: Plan, catalog: Catalog, interval?: P10P50P90
     ...(interval && {costInterval: () => ({p10: interval.p10, p50: interval.p50, p90: interval.p90})}),
     room: () => {
       const {enough, rows} = growth?.capacity ?? computeCurrentRemainingCapacity(plan.scenario, catalog);
-      return {...released.room, enough, rows, ...(growth && toReleasedCapacityForecast(growth.capacity))};
+      return {
+        ...released.room,
+        enough,
+        rows: toReleasedCapacityRows(rows),
+        ...(growth && toReleasedCapacityForecast(growth.capacity))
+      };
     },
     ...(growth && {outlook: () => growth.outlook, actions: () => growth.actions}),
     ...(forecast && {approval: () => approvePlan(forecast).approved as Approval})

@@ -1,14 +1,15 @@
 // Selects the parts of a forecast that an exported plan includes.
 
+import type {ActionPlanStep} from "../../analyses/growth/actions.js";
+import {forecastRemainingCapacity, type RemainingCapacityForecast} from "../../analyses/growth/capacity-table.js";
+import {forecastGrowth, type GrowthForecast} from "../../analyses/growth/forecast.js";
+import {getElasticRunway} from "../../analyses/growth/runway.js";
 import {defineLazyProperties} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {specifiesGrowth} from "../../model/fleet/projection.js";
-import {type ActionPlanStep, buildActionPlan} from "./actions.js";
-import {forecastRemainingCapacity, type RemainingCapacityForecast} from "./capacity-table.js";
-import {forecastGrowth, type GrowthForecast} from "./forecast.js";
-import {buildHardwareAndCostForecast, type HardwareAndCostForecast} from "./hardware-outlook.js";
-import {getReleasedRunway} from "./runway.js";
+import {listReleasedActions} from "./forecast.js";
+import {buildHardwareAndCostForecast, type HardwareAndCostForecast} from "./outlook.js";
 
 /** The parts of a growth forecast that are included in an exported plan. */
 export interface ExportedGrowthForecast {
@@ -35,8 +36,8 @@ export function selectExportedParts(forecast: GrowthForecast): ExportedGrowthFor
     {},
     {
       outlook: () => buildHardwareAndCostForecast(forecast, catalog),
-      actions: () => buildActionPlan(forecast, catalog),
-      capacity: () => forecastRemainingCapacity(forecast, getReleasedRunway(forecast))
+      actions: () => listReleasedActions(forecast),
+      capacity: () => forecastRemainingCapacity(forecast, getElasticRunway(forecast))
     }
   );
 }

@@ -1,18 +1,19 @@
 // Summarizes a forecast as the hardware and cost of each month and year.
 
 import {sum} from "d3-array";
+import {groupByYear} from "../../analyses/growth/fiscal-year.js";
+import type {GrowthForecast} from "../../analyses/growth/forecast.js";
+import type {GrowthForecastMonth} from "../../analyses/growth/forecast-month.js";
+import type {ForecastCostTotals} from "../../analyses/growth/money.js";
+import {sumRentedAlongside} from "../../analyses/growth/orders/cloud-resources.js";
+import {roundToNearestCent} from "../../analyses/growth/prepayments.js";
 import {GB_PER_GIB} from "../../common/engine/formula-compiler.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getCapacityLimitRow} from "../../model/base/context.js";
 import type {Design} from "../../model/design/design.js";
 import {getPlanHardwareTotals, type Plan} from "../../model/plan/plan.js";
 import {checkExistingHostCapacity, type ExistingHostCapacityCheck} from "../../notices/existing-host-fit.js";
-import {groupByYear} from "./fiscal-year.js";
-import type {GrowthForecast} from "./forecast.js";
-import type {GrowthForecastMonth} from "./forecast-month.js";
-import type {ForecastCostTotals} from "./money.js";
-import {sumRentedAlongside} from "./orders/cloud-resources.js";
-import {roundToNearestCent} from "./prepayments.js";
+import {toReleasedMoney} from "./forecast.js";
 
 /** An amount of hardware in vCPU, GiB of memory and GB of disk. */
 export interface CpuMemoryDiskTotals {
@@ -82,7 +83,7 @@ export function buildHardwareAndCostForecast(
       usd: roundToNearestCent(sum(inYear, ({cost}) => cost?.plan))
     })),
     total: months.at(-1)?.spent?.plan,
-    money,
+    money: toReleasedMoney(money),
     hosts: forecastExistingHostFit(current, months, catalog)
   };
 }

@@ -1,24 +1,24 @@
 // Groups the order ledger into the purchases of `grow --format json` and `grow --rows purchases`.
 
 import {flatRollup, groups, max, sort, sum} from "d3-array";
-import type {GrowthForecast} from "../analyses/growth/forecast.js";
-import type {GrowthForecastMonth} from "../analyses/growth/forecast-month.js";
-import {sumQuantity} from "../analyses/growth/orders/describe.js";
-import type {OrderItem} from "../analyses/growth/orders/item.js";
-import {computePurchaseDeadline} from "../analyses/growth/orders/ledger.js";
-import {findCoveringPurchase, getOrder, listPurchaseMonths} from "../analyses/growth/orders/schedule.js";
-import {evaluateAsNumbers} from "../common/engine/value.js";
-import type {BomComponentRole} from "../inputs/catalog/vocabulary.js";
-import {getRegionPriceBookId} from "../inputs/scenario/region-providers.js";
-import type {HardwareResourceName, PlanBomLine} from "../model/base/bill.js";
-import {hardwareResourceNames} from "../model/base/bill.js";
-import {getHostRegion} from "../model/base/host-region.js";
-import {findMachines} from "../model/cost/bom-costs.js";
-import {sumProvisionedHardware} from "../model/cost/purchase-summary.js";
-import type {OrderDeadline} from "../model/fleet/projection.js";
-import {planInstalledNodes} from "../model/plan/existing-design.js";
-import {isProvidedByManagedService} from "../model/plan/plan.js";
-import type {Plan} from "../model/plan/values.js";
+import type {GrowthForecast} from "../../analyses/growth/forecast.js";
+import type {GrowthForecastMonth} from "../../analyses/growth/forecast-month.js";
+import {sumQuantity} from "../../analyses/growth/orders/describe.js";
+import type {OrderItem} from "../../analyses/growth/orders/item.js";
+import {computePurchaseDeadline} from "../../analyses/growth/orders/ledger.js";
+import {findCoveringPurchase, getOrder, listPurchaseMonths} from "../../analyses/growth/orders/schedule.js";
+import {evaluateAsNumbers} from "../../common/engine/value.js";
+import type {BomComponentRole} from "../../inputs/catalog/vocabulary.js";
+import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
+import type {HardwareResourceName, PlanBomLine} from "../../model/base/bill.js";
+import {hardwareResourceNames} from "../../model/base/bill.js";
+import {getHostRegion} from "../../model/base/host-region.js";
+import {findMachines} from "../../model/cost/bom-costs.js";
+import {sumProvisionedHardware} from "../../model/cost/purchase-summary.js";
+import type {OrderDeadline} from "../../model/fleet/projection.js";
+import {planInstalledNodes} from "../../model/plan/existing-design.js";
+import {isProvidedByManagedService} from "../../model/plan/plan.js";
+import type {Plan} from "../../model/plan/values.js";
 
 export type HardwareResourceQuantities = Readonly<Record<HardwareResourceName, number>>;
 

@@ -18,8 +18,8 @@ import {
 import type {TraceableProvisionedHardware} from "../../model/cost/purchase-summary.js";
 import type {Plan, PlanInternals, TraceablePlan} from "../../model/plan/values.js";
 import {listNotices} from "../../notices/plan-notices.js";
-import type {ManagementPlaneCapacity} from "./released-room.js";
-import {describeManagementPlaneCapacity} from "./released-room.js";
+import type {ManagementPlaneCapacity} from "./room.js";
+import {describeManagementPlaneCapacity} from "./room.js";
 
 type RenamedKey = "provisioned" | "publishedSizes";
 
