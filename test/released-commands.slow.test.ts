@@ -13,8 +13,19 @@ interface RecordedCommand {
   readonly columns?: readonly string[];
 }
 
-/** The contents of objects that can be `null`, and the settings that a particular alternative changes. */
-const DEPENDS_ON_DESIGN = /^(largerStart|designs\.earlyScaleOut|(designs|savings)\.(changes|scenario))\./;
+/** The fields of alternatives that these commands do not offer, because the automatic plan makes them unnecessary. */
+const ABSENT_FIELDS = new Set([
+  // A new plan starts with the management clusters that its first period needs, so these objects are `null`.
+  ...["date", "managementClusters", "movedClusters"].map((key) => `designs.earlyScaleOut.${key}`),
+  ...["label", "effect", "changes", "changes.minManagementClusters", "tco", "addedUsd", "flags"].map(
+    (key) => `largerStart.${key}`
+  ),
+  "savings.changes.minManagementClusters",
+  "savings.changes.scaleOutAt",
+  // A plan without a failover requirement is offered one, instead of a reserve.
+  "designs.changes.failoverReserve",
+  "designs.scenario.failoverReserve"
+]);
 
 function readRecording(name: string): RecordedCommand[] {
   const lines = readFileSync(`test/released/commands-${name}.jsonl`, "utf8").trim().split("\n");
@@ -30,7 +41,8 @@ describe.each([
   ["7e9a9775", "7"],
   ["07c93df5", "0.3.0"],
   ["e51d69b3", "0.4.0"],
-  ["b55f0a825", "0.5.0"]
+  ["b55f0a825", "0.5.0"],
+  ["efb71aaf7", "0.6.0"]
 ])("commands from the documentation of commit %s", (_, recording) => {
   for (const {command, status, fields, columns} of readRecording(recording))
     test(`keep their exit status, fields and columns: ${command}`, () => {
@@ -50,7 +62,7 @@ describe.each([
         // A corrected result can leave a list, such as the purchases, without items.
         const isInEmptyList = (field: string) => output[field.split(".")[0] ?? ""]?.length === 0;
         expect(
-          fields.filter((field) => !current.has(field) && !isInEmptyList(field) && !DEPENDS_ON_DESIGN.test(field))
+          fields.filter((field) => !current.has(field) && !isInEmptyList(field) && !ABSENT_FIELDS.has(field))
         ).toEqual([]);
       }
     });

@@ -1,6 +1,7 @@
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
 import {cloudProviders} from "../src/lib/inputs/catalog/price-books.js";
+import {parseAddress} from "../src/lib/inputs/scenario/address.js";
 import {
   capiVersions,
   fieldKeys,
@@ -157,7 +158,9 @@ function withEarlierMeaning(settings: ScenarioInput): Record<string, unknown> {
   };
 }
 
-describe.each(["0.3.0", "0.4.0", "0.5.0"])("links and scenario files from release %s", (release) => {
+const readQuery = (link: string): string => parseAddress(new URL(link, "https://example.com")).query ?? "";
+
+describe.each(["0.3.0", "0.4.0", "0.5.0", "0.6.0"])("links and scenario files from release %s", (release) => {
   // The first line has the settings that all of the scenarios share.
   const lines = readFileSync(`test/released/files/${release}.jsonl`, "utf8").trim().split("\n");
   const shared: ScenarioInput = JSON.parse(lines[0] ?? "");
@@ -166,9 +169,15 @@ describe.each(["0.3.0", "0.4.0", "0.5.0"])("links and scenario files from releas
   test("open with their original settings", () => {
     expect(scenarios.length).toBeGreaterThan(20);
     for (const {link, file = "", settings} of scenarios) {
-      const {input} = link ? parseScenarioQuery(link, catalog) : parseScenarioFile(file, catalog);
+      const {input} = link ? parseScenarioQuery(readQuery(link), catalog) : parseScenarioFile(file, catalog);
       const stored = {...shared, ...settings};
-      const expected = omitUnused(release < "0.5.0" ? withEarlierMeaning(stored) : stored);
+      const expected = {
+        ...omitUnused(release < "0.5.0" ? withEarlierMeaning(stored) : stored),
+        // Up to 0.6.0, a management cluster failed over within its region.
+        ...(release === "0.6.0" &&
+          stored.survive === "region" &&
+          (stored.regions?.length ?? 0) > 1 && {failoverReserve: "in-region"})
+      };
       expect(completeScenario(input, catalog), link ?? file).toMatchObject(expected);
     }
   });

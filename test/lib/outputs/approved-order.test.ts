@@ -114,13 +114,15 @@ describe("approved servers", () => {
   });
 });
 
-// Release 0.5.0 approved servers, VMs, committed instances and larger nodes on 2026-12-29.
-const released = readFileSync("test/released/approvals-0.5.0.jsonl", "utf8")
-  .trim()
-  .split("\n")
-  .map((line) => validateScenario(JSON.parse(line)));
+// Both releases approved servers, VMs, committed instances and larger nodes on 2026-12-29.
+const released = ["0.5.0", "0.6.0"].flatMap((release) =>
+  readFileSync(`test/released/approvals-${release}.jsonl`, "utf8")
+    .trim()
+    .split("\n")
+    .map((line) => validateScenario(JSON.parse(line)))
+);
 
-test.each(released)("approval %# from 0.5.0 stays in the files", (input) => {
+test.each(released)("approval %# from an earlier release stays in the files", (input) => {
   const {order: items} = input.approved as Approval;
   const {order, quote, schedule} = listFiles(input);
   const countMachines = (rows: readonly {unit?: string; quantity?: number}[]) =>
@@ -132,12 +134,15 @@ test.each(released)("approval %# from 0.5.0 stays in the files", (input) => {
     items.map(({quantity}) => quantity)
   );
   expect(total(order, "Approved upfront (USD)")).toBe(Math.round(sum(items, ({upfront}) => upfront)));
-  expect(countMachines(quote.filter(({approval}) => approval))).toBe(countMachines(items));
+  // A vendor quotes servers, but not the VMs on them.
+  const servers = items.filter(({unit}) => unit === "servers");
+  expect(countMachines(quote.filter(({approval}) => approval))).toBe(countMachines(servers.length ? servers : items));
 });
 
 describe.each([
   ["today", approve(resized)],
-  ["by 0.5.0", released[3] as ScenarioInput]
+  ["by 0.5.0", released[3] as ScenarioInput],
+  ["by 0.6.0", released[7] as ScenarioInput]
 ])("a resize that was approved %s", (_, approved) => {
   test("is not ordered again", () => {
     expect(getOrder(forecast(approved), 0)).toEqual([]);

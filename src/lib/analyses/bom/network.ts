@@ -6,6 +6,7 @@ import {evaluateAsNumbers, figure, type ModelValue, toNumberFromOneSample} from 
 import {upperFirst} from "../../common/text/format.js";
 import {getManagementLayoutParameter, getModelParameterValue} from "../../inputs/catalog/lookup.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
+import {createSizingContext} from "../../model/base/context.js";
 import {
   createPricingContext,
   getRegionPricing,
@@ -14,6 +15,7 @@ import {
 } from "../../model/cost/pricing.js";
 import {type Flow, getFlowKind, listFlows} from "../../model/cost/traffic.js";
 import {findNumericPerformanceTarget} from "../../model/demand/targets.js";
+import {runsReceive} from "../../model/demand/thanos-receive.js";
 import {listRegionsAcrossEnvironments} from "../../model/placement/placement.js";
 import type {Plan, TraceablePlan} from "../../model/plan/plan.js";
 import {getIoParameter} from "./io-parameters.js";
@@ -47,7 +49,11 @@ export function traceNetworkRows(plan: TraceablePlan, catalog: Catalog): Traceab
   if (!pricing) return [];
 
   // With NAT routing, the flows include each region's whole remote write traffic, and not only what leaves a zone.
-  const flows = listFlows(plan, {...pricing, scenario: {...plan.scenario, remoteWritePath: "nat"}});
+  const withPair = listRegionsThatWriteToPair(plan, catalog);
+  const flows = listFlows(plan, {...pricing, scenario: {...plan.scenario, remoteWritePath: "nat"}}).map((flow) => ({
+    ...flow,
+    writesToPair: withPair.includes(flow.from)
+  }));
   const remoteWrite = flows.filter((flow) => getFlowKind(flow) === "nat-write");
   const others = flows.filter(({surcharge}) => !surcharge);
   const betweenRegions = others.filter(({from, to}) => from !== to);
@@ -61,6 +67,17 @@ export function traceNetworkRows(plan: TraceablePlan, catalog: Catalog): Traceab
     ...listLinks(betweenZones, pricing),
     ...listEtcdLinks(plan, pricing)
   ];
+}
+
+type LinkFlow = Flow & {readonly writesToPair: boolean};
+
+/** Lists the regions whose agents send each sample twice, because a Prometheus pair ingests it. */
+function listRegionsThatWriteToPair({scenario, management, demand}: TraceablePlan, catalog: Catalog): string[] {
+  const context = createSizingContext(scenario, catalog);
+  const withReceive = demand.managementClusters.flatMap((load) => (runsReceive(load, context) ? load.region : []));
+  return listRegionsAcrossEnvironments(management).flatMap(({name, managedFrom}) =>
+    withReceive.includes(managedFrom) ? [] : name
+  );
 }
 
 /** The average rate of one kind of traffic, and the parameter in io.csv that gives its peak. */
@@ -89,12 +106,14 @@ const trafficByFlowKind: Readonly<Record<string, Omit<Rate, "mbps">>> = {
   scrapes: {name: "scrapes", peak: "other"}
 };
 
-function toRate(flow: Flow): Rate {
+function toRate(flow: LinkFlow): Rate {
   const kind = getFlowKind(flow);
-  const {name, peak} = trafficByFlowKind[kind] ?? {name: kind.replaceAll("-", " "), peak: kind};
+  const traffic = trafficByFlowKind[kind] ?? {name: kind.replaceAll("-", " "), peak: kind};
+  const name =
+    traffic === remoteWriteTraffic && flow.writesToPair ? "remote write to both Prometheus replicas" : traffic.name;
   const mbps = figure(`${upperFirst(name)} from ${flow.from}`, "Mbit/s")`
     {GiB per month}${flow.gib.plan} × 2^30 × 8 / 2628000 / 10^6`;
-  return {name, peak, mbps};
+  return {name, peak: traffic.peak, mbps};
 }
 
 function sumRates(
@@ -120,7 +139,7 @@ const getMaxManagementRtt = (catalog: Catalog): ModelValue =>
   getManagementLayoutParameter("workload-rtt-advised", catalog).likely;
 
 /** Adds up flows by their ends. Only Cluster API's connections to workload clusters limit the RTT between regions. */
-function listLinks(flows: readonly Flow[], pricing: PricingContext): TraceableNetworkRow[] {
+function listLinks(flows: readonly LinkFlow[], pricing: PricingContext): TraceableNetworkRow[] {
   const getId = ({from, to}: Flow) =>
     `${getRegionKey(from, pricing)}-${from === to ? "zones" : getRegionKey(to, pricing)}`;
 
@@ -142,7 +161,7 @@ function listLinks(flows: readonly Flow[], pricing: PricingContext): TraceableNe
 
 /** Lists the traffic to the management plane from each region's workload clusters, and from one average cluster. */
 function listWorkloadLinks(
-  remoteWrite: readonly Flow[],
+  remoteWrite: readonly LinkFlow[],
   plan: TraceablePlan,
   pricing: PricingContext
 ): TraceableNetworkRow[] {

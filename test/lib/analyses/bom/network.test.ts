@@ -35,6 +35,15 @@ describe("the network table", () => {
     expect(1_800 * sumGiB("workload-cluster")).toBeCloseTo(sumGiB("workload-clusters"), 2);
   });
 
+  test("says when each sample is sent twice, which ends with the move to Thanos Receive", () => {
+    const fleet: ScenarioInput = {centraliseMetrics: true, seriesPerCluster: 20_000, lookahead: "none"};
+    const describeTraffic = (clusters: number) =>
+      listNetworkRows(plan({...fleet, clusters}, onprem), onprem).find(({kind}) => kind === "workload-clusters")
+        ?.traffic;
+    expect(describeTraffic(50)).toBe("Remote write to both Prometheus replicas, controllers");
+    expect(describeTraffic(500)).toBe("Remote write, controllers");
+  });
+
   test("has bandwidth between regions on premises, where nothing is billed", () => {
     const links = listNetworkRows(plan(xl, onprem), onprem).filter(({kind}) => kind === "regions");
     expect(links.map(({link}) => link).sort()).toEqual([

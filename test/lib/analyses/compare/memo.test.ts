@@ -142,7 +142,7 @@ describe("the decision that a memo requests", () => {
     const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
     const {failover} = buildWithLayouts({clusters: 1_800, machines: 66_000, regions, horizon: 1});
     expect(failover?.changes.survive).toBe("region");
-    expect(failover?.design.managementClusters).toBeGreaterThanOrEqual(6);
+    expect(failover?.design.managementClusters).toBe(6);
   });
 
   test("prices failover for a small fleet as a second, identical management cluster", () => {
