@@ -22,6 +22,7 @@ import type {LabManagerName} from "./kubernetes.js";
 import {isApiServerOverloadError} from "./kubernetes.js";
 import {waitUntil} from "./processes.js";
 import {readProcessCpuSeconds} from "./readings.js";
+import {describeUnsettledObjects, type Step, waitForStep} from "./stalls.js";
 import {
   createWorkloadClusters,
   deleteWorkers,
@@ -32,8 +33,8 @@ import {
 const POLL_MS = 5_000;
 /** Each poll lists all clusters, so larger fleets are polled less often to keep that load small. */
 const POLL_MS_PER_CLUSTER = 20;
-/** A run fails if no further machine becomes available for this long. */
-const STUCK_MS = 15 * 60_000;
+/** A step fails after this long without progress, plus a second per cluster, because a larger fleet has longer queues. */
+const PATIENCE_MS = 2 * 60_000;
 
 /** Receives the number of available machines and the elapsed seconds after each poll. */
 export type CreationProgressCallback = (machines: number, seconds: number) => void;
@@ -45,29 +46,28 @@ export interface LabRunResult {
   readonly objects?: readonly StoredKindStats[];
 }
 
-/** Waits until the given number of clusters is available, and throws if progress stalls. */
-async function waitUntilAvailable(
+function waitForFleet(
   {kubernetes, workspace}: LabManagementCluster,
-  clusterCount: number,
-  onPoll = (_machines: number) => {}
-) {
-  let maxAvailable = 0;
-  let lastProgressAt = performance.now();
-  const areAvailable = async () => {
-    const {clusters, machines} = await readFleetAvailability(kubernetes.apiServer.api).catch((error) => {
+  clusters: number,
+  step: Pick<Step, "goal" | "poll" | "intervalMs">
+): Promise<void> {
+  const diagnose = () => describeUnsettledObjects(kubernetes.apiServer.api);
+  return waitForStep({...step, patienceMs: PATIENCE_MS + 1_000 * clusters, diagnose}, workspace.signal);
+}
+
+/** Waits until the given number of clusters is available, and throws if progress stalls. */
+function waitUntilAvailable(laboratory: LabManagementCluster, clusters: number, onPoll = (_machines: number) => {}) {
+  let available = {clusters: 0, machines: 0};
+  const poll = async () => {
+    available = await readFleetAvailability(laboratory.kubernetes.apiServer.api).catch((error) => {
       if (!isApiServerOverloadError(error)) throw error;
-      return {clusters: 0, machines: maxAvailable};
+      return available;
     });
-    if (machines > maxAvailable) {
-      maxAvailable = machines;
-      lastProgressAt = performance.now();
-    }
-    onPoll(machines);
-    if (performance.now() - lastProgressAt > STUCK_MS)
-      throw new Error(`${clusterCount - clusters} clusters do not get available`);
-    return clusters === clusterCount;
+    onPoll(available.machines);
+    return {isDone: available.clusters === clusters, completed: available.machines};
   };
-  await waitUntil(areAvailable, workspace.signal, Math.max(POLL_MS, POLL_MS_PER_CLUSTER * clusterCount));
+  const intervalMs = Math.max(POLL_MS, POLL_MS_PER_CLUSTER * clusters);
+  return waitForFleet(laboratory, clusters, {goal: `${clusters} clusters to become available`, poll, intervalMs});
 }
 
 const isManagerMetric = ({of: component}: LabMeasurement) => measuredManagerNames.some((name) => name === component);
@@ -112,7 +112,11 @@ export async function measureFleetTakeover(
   const start = performance.now();
 
   await Promise.all(measuredManagerNames.map((name) => laboratory.clusterApi[name].start(flags[name])));
-  await waitUntil(() => areManagersConnected(laboratory, clusters), laboratory.workspace.signal, POLL_MS);
+  await waitForFleet(laboratory, clusters, {
+    goal: `the managers to connect to ${clusters} clusters`,
+    poll: async () => ({isDone: await areManagersConnected(laboratory, clusters), completed: 0}),
+    intervalMs: POLL_MS
+  });
   await waitUntilAvailable(laboratory, clusters);
   const seconds = secondsSince(start, await waitUntilManagersIdle(laboratory, measuredManagerNames));
 
@@ -127,13 +131,14 @@ export async function measureWorkerReplacement(
   clusters: number,
   machines: number
 ): Promise<LabRunResult> {
-  const {kubernetes, workspace} = laboratory;
+  const {kubernetes} = laboratory;
   resetPeakMemory(laboratory);
   const before = await readCounters(laboratory);
   const start = performance.now();
 
   for (const path of await deleteWorkers(kubernetes.apiServer.api, clusters, machines)) {
-    await waitUntil(async () => (await kubernetes.apiServer.api.call(path)).status === 404, workspace.signal);
+    const poll = async () => ({isDone: (await kubernetes.apiServer.api.call(path)).status === 404, completed: 0});
+    await waitForFleet(laboratory, clusters, {goal: `${path} to be deleted`, poll});
   }
   // Until the managers are idle, a cluster's status can still count a deleted machine.
   await waitUntilManagersIdle(laboratory, measuredManagerNames);
