@@ -5,15 +5,26 @@ import {listLayouts} from "../src/lib/analyses/designs/candidates/named.js";
 import {listHostingChoices} from "../src/lib/analyses/designs/candidates/providers.js";
 import {createFleet} from "../src/lib/analyses/designs/candidates/settings.js";
 import {forecastGrowth} from "../src/lib/analyses/growth/forecast.js";
+import {projectMonthlyFleets} from "../src/lib/analyses/growth/growth-path.js";
 import {createPlannerQueryService} from "../src/lib/analyses/queries/service.js";
 import {type QueryName, queries} from "../src/lib/analyses/queries/table.js";
+import {
+  planFleetSizesForScaleMap,
+  type ScaleMapFleetSize,
+  type ScaleMapPlanSummary,
+  withoutFleetSize
+} from "../src/lib/analyses/sweep/fleet-summary.js";
+import {createManagementClusterCountClassifier} from "../src/lib/analyses/sweep/map-areas.js";
+import {computeFullMapAxes, computeZoomedMapAxes} from "../src/lib/analyses/sweep/map-axes.js";
+import {getFleetSizeKey} from "../src/lib/analyses/sweep/map-grid.js";
+import {traceScaleMap} from "../src/lib/analyses/sweep/map-patches.js";
 import {memoize} from "../src/lib/common/engine/memoize.js";
 import {priceBookIds} from "../src/lib/inputs/catalog/price-books.js";
 import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
 import {initialExampleScenario} from "../src/lib/inputs/scenario/scale-tiers.js";
-import {resolvePriceBookId} from "../src/lib/inputs/scenario/scenario.js";
+import {completeScenario, resolvePriceBookId} from "../src/lib/inputs/scenario/scenario.js";
 import {planBom} from "../src/lib/model/plan/bom-plan.js";
-import {countDesigns} from "./support/count-designs.js";
+import {countDesigns, countPoolSizings} from "./support/count-designs.js";
 import {catalog, priceBook} from "./support/library.js";
 import {onprem} from "./support/priced.js";
 
@@ -84,3 +95,24 @@ test.each([
   },
   120_000
 );
+
+test("the XL Scale map sizes at most 2,000 sets of pools", async () => {
+  const prices = {...onprem};
+  const scenario = completeScenario(input, prices);
+  const path = projectMonthlyFleets(scenario, today);
+  const known = new Map<string, ScaleMapPlanSummary>();
+  const lookUp = (fleet: ScaleMapFleetSize) => known.get(getFleetSizeKey(fleet));
+  const listMissing = () =>
+    [computeZoomedMapAxes(path, scenario), computeFullMapAxes(path)].flatMap(
+      (axes, index) =>
+        traceScaleMap(axes, lookUp, createManagementClusterCountClassifier(3, index > 0), "count").missing
+    );
+
+  const count = await countPoolSizings(() => {
+    for (let missing = listMissing(); missing.length; missing = listMissing())
+      for (const summary of planFleetSizesForScaleMap(withoutFleetSize(input), missing, prices, false))
+        known.set(getFleetSizeKey(summary), summary);
+  });
+  expect(known.size).toBeGreaterThan(1_000);
+  expect(count).toBeLessThanOrEqual(2_000);
+}, 240_000);

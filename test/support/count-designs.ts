@@ -1,10 +1,15 @@
-// Counts the calls of `resolveDesign()` with V8's coverage counters, so that the model needs no instrumentation.
+// Counts the calls of model functions with V8's coverage counters, so that the model needs no instrumentation.
 
 import {Session} from "node:inspector/promises";
 import {sum} from "d3-array";
 
 /** Returns the number of designs that some work resolves. */
-export async function countDesigns(work: () => unknown): Promise<number> {
+export const countDesigns = (work: () => unknown): Promise<number> => countCalls("resolveDesign", work);
+
+/** Returns how often some work sizes the node pools of a management cluster. */
+export const countPoolSizings = (work: () => unknown): Promise<number> => countCalls("buildPools", work);
+
+async function countCalls(name: string, work: () => unknown): Promise<number> {
   const session = new Session();
   session.connect();
   try {
@@ -13,8 +18,8 @@ export async function countDesigns(work: () => unknown): Promise<number> {
     await work();
     const {result} = await session.post("Profiler.takePreciseCoverage");
     const functions = result.flatMap((script) => script.functions);
-    const count = sum(functions, ({functionName, ranges}) => (functionName === "resolveDesign" ? ranges[0]?.count : 0));
-    if (!count) throw new Error("No call of resolveDesign() was counted.");
+    const count = sum(functions, ({functionName, ranges}) => (functionName === name ? ranges[0]?.count : 0));
+    if (!count) throw new Error(`No call of ${name}() was counted.`);
     return count;
   } finally {
     await session.post("Profiler.stopPreciseCoverage");

@@ -13,13 +13,14 @@ type Span = readonly [from: number, to: number];
 export interface ScaleMapPatch {
   readonly clusters: Span;
   readonly machines: Span;
-  /** The plan of the patch's largest fleet. While the map is being refined, it can be that of an enclosing block. */
+  /** The plan of the patch's largest fleet. */
   readonly sample: ScaleMapPlanSummary;
 }
 
 export interface PartiallyTracedScaleMap {
+  /** The patches that are final. A block that may still contain a boundary has none. */
   readonly patches: readonly ScaleMapPatch[];
-  /** The fleet sizes that must be planned to refine the map. If the list is empty, `patches` is final. */
+  /** The fleet sizes that must be planned to refine the map. If the list is empty, the patches cover the map. */
   readonly missing: readonly ScaleMapFleetSize[];
 }
 
@@ -63,7 +64,7 @@ export function traceScaleMap(
   const missing = new Map<string, ScaleMapFleetSize>();
 
   /** `columns` and `rows` are positions on the axes, in cells. */
-  function traceBlock(columns: Span, rows: Span, enclosing?: ScaleMapPlanSummary): void {
+  function traceBlock(columns: Span, rows: Span): void {
     const clusters = toCounts(axes.clusters, columns);
     const machines = toCounts(axes.machines, rows);
     if (!getLength(clusters) || !getLength(machines) || machines[1] <= clusters[0]) return;
@@ -72,7 +73,6 @@ export function traceScaleMap(
     const known = corners.flatMap((fleet) => lookUp(fleet) ?? []);
     if (known.length < corners.length) {
       for (const fleet of corners) if (!lookUp(fleet)) missing.set(getFleetSizeKey(fleet), fleet);
-      if (enclosing) patches.push({clusters, machines, sample: enclosing});
       return;
     }
 
@@ -85,9 +85,8 @@ export function traceScaleMap(
     const halvesColumns = needsHalving(columns, clusters, lowerLeft !== lowerRight || upperLeft !== upperRight);
     const halvesRows = needsHalving(rows, machines, lowerLeft !== upperLeft || lowerRight !== upperRight);
 
-    const sample = known.at(-1) as ScaleMapPlanSummary;
     if (!halvesColumns && !halvesRows) {
-      patches.push({clusters, machines, sample});
+      patches.push({clusters, machines, sample: known.at(-1) as ScaleMapPlanSummary});
       return;
     }
 
@@ -96,7 +95,7 @@ export function traceScaleMap(
       getLength(cells) === 1 && getLength(across) > 1 ? pairs([cells[0], cells[0] + straight, cells[1]]) : halve(cells);
     const xs = halvesColumns ? divide(columns, rows) : [columns];
     const ys = halvesRows ? divide(rows, columns) : [rows];
-    for (const [x, y] of cross(xs, ys)) traceBlock(x, y, sample);
+    for (const [x, y] of cross(xs, ys)) traceBlock(x, y);
   }
 
   for (const [columns, rows] of cross(listCoarseSpans(axes.clusters), listCoarseSpans(axes.machines)))

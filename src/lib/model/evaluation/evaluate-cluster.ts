@@ -1,8 +1,16 @@
 // Evaluates one management cluster. The checks run in stages from fastest to slowest, so that a search can stop early.
 
+import {createExactLowPlanHigh} from "../../common/engine/estimates.js";
 import {memoize} from "../../common/engine/memoize.js";
-import {figure, lazy, type ModelValue} from "../../common/engine/value.js";
-import {type CapacityLimitUsage, utilizationFormula} from "../base/limits.js";
+import {
+  figure,
+  isNumberEvaluatorActive,
+  lazy,
+  type ModelValue,
+  toNumberFromOneSample
+} from "../../common/engine/value.js";
+import {getSizingMethodTraits} from "../base/basis-traits.js";
+import {type CapacityLimitUsage, isWithinUsableCapacity, utilizationFormula} from "../base/limits.js";
 import type {ClusterDemand} from "../design/demand.js";
 import type {NodePool} from "../design/design.js";
 import {
@@ -32,6 +40,24 @@ export const evaluateCounts = memoize(({counts, isSharded, shards, context}: Clu
     }),
     sizeRatio: figure(label, "ratio", utilizationFormula, counts().clusters, context.rule("hub-clusters"))
   };
+});
+
+/**
+ * Returns whether a load meets the scale-out limits with one control plane node and one worker. No real pool has less
+ * capacity, because calculated sizing measures limits against the largest node size. If it returns false, the real
+ * pools must be sized to decide.
+ */
+export const meetsLimitsWithAnyPools = memoize((demand: ClusterDemand): boolean => {
+  const {isSharded, shards, context} = demand;
+  if (!isNumberEvaluatorActive() || !getSizingMethodTraits(context.scenario).resizesNodes) return false;
+
+  const one = createExactLowPlanHigh(1);
+  const node = {hostsEtcd: true, nodes: one, vcpu: one, memoryGiB: one};
+  const rows = (["control-plane", "platform"] as const).map((role) => ({...node, role}));
+  const input = {isSharded, shards, demand: demand.load(), rows, fleetTier: context.fleetTier(), context};
+  return checkLimitsRelievedByScaleOut(input, evaluateCounts(demand).usages).every(({usableShare}) =>
+    isWithinUsableCapacity(toNumberFromOneSample(usableShare))
+  );
 });
 
 /** The utilization of one management cluster. Each list of limits includes the one before it. */

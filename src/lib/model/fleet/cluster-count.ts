@@ -20,7 +20,7 @@ import {
   type SizedManagementCluster,
   sizeManagementClusters
 } from "../cluster/size-cluster.js";
-import {evaluateCluster, evaluateCounts} from "../evaluation/evaluate-cluster.js";
+import {evaluateCluster, evaluateCounts, meetsLimitsWithAnyPools} from "../evaluation/evaluate-cluster.js";
 import {
   canAddManagementClusters,
   type ManagementClusterPlacement,
@@ -100,11 +100,13 @@ function nextClusterCount({management, parts, sized, context}: SubfleetSizingRes
   // A new management cluster in another region takes over whole regions, which changes the load in every region.
   const canAddRegion = scenario.layout !== "multi" && count < scenario.regions.length;
 
-  // Most counts that are too low already fail on the number of clusters or machines, before any node has been sized.
+  // Most counts fail on the number of clusters or machines, or pass with any pools, before any node has been sized.
   const bounds = {count, maxCount, canAddRegion};
   const raiseFor = (clusters: readonly SizedManagementCluster[]) =>
     raiseCountToMeetLimits(tabulateUsableShares(clusters, checkCounts, hasMaxSize), bounds) ??
-    raiseCountToMeetLimits(tabulateUsableShares(clusters, checkScaleOutLimits, hasMaxSize), bounds);
+    (clusters.every(({clusterDemand}) => meetsLimitsWithAnyPools(clusterDemand))
+      ? undefined
+      : raiseCountToMeetLimits(tabulateUsableShares(clusters, checkScaleOutLimits, hasMaxSize), bounds));
 
   const nextCount = raiseFor(sized);
   if (nextCount === undefined || !sized[0]?.failoverShare) return nextCount;

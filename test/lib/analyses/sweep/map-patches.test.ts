@@ -13,7 +13,12 @@ import {
   type ScaleMapAxes
 } from "../../../../src/lib/analyses/sweep/map-axes.js";
 import {getFleetSizeKey} from "../../../../src/lib/analyses/sweep/map-grid.js";
-import {findPatch, listCoarseGridFleetSizes, traceScaleMap} from "../../../../src/lib/analyses/sweep/map-patches.js";
+import {
+  findPatch,
+  listCoarseGridFleetSizes,
+  type ScaleMapPatch,
+  traceScaleMap
+} from "../../../../src/lib/analyses/sweep/map-patches.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
@@ -27,10 +32,12 @@ const byCount = createManagementClusterCountClassifier(1, false);
 /** Refines a map until nothing is missing, and returns the count that it draws for a fleet. */
 function trace(grid: ScaleMapAxes, summarize: (fleet: ScaleMapFleetSize) => ScaleMapPlanSummary) {
   const known = new Map<string, ScaleMapPlanSummary>();
+  const steps: (readonly ScaleMapPatch[])[] = [];
   for (;;) {
     const {patches, missing} = traceScaleMap(grid, (fleet) => known.get(getFleetSizeKey(fleet)), byCount, "count");
     const drawnAt = (fleet: ScaleMapFleetSize) => findPatch(patches, fleet)?.sample.managementClusters;
-    if (!missing.length) return {patches, drawnAt, plans: known.size};
+    steps.push(patches);
+    if (!missing.length) return {patches, steps, drawnAt, plans: known.size};
     for (const fleet of missing) known.set(getFleetSizeKey(fleet), summarize(fleet));
   }
 }
@@ -47,6 +54,14 @@ describe("traceScaleMap", () => {
 
   test("requests no further plans if the coarse grid has the same result everywhere", () => {
     expect(traceRule(axes, () => 1).plans).toBe(listCoarseGridFleetSizes(axes).length);
+  });
+
+  test("draws no count that a later step corrects", () => {
+    const count = ({machines}: ScaleMapFleetSize) => (machines > 47_100 ? 6 : 3);
+    const {steps} = traceRule(axes, count);
+    const drawn = steps.map((patches) => findPatch(patches, xl)?.sample.managementClusters);
+    expect(new Set(drawn)).toEqual(new Set([undefined, 3]));
+    expect(steps.at(-1)).toEqual(expect.arrayContaining(steps.flat()));
   });
 
   test("covers the map once", () => {
