@@ -38,7 +38,7 @@ const fleetFlags: readonly Key[] = ["clusters", "machines", "provider", "platfor
 /** The flags that each command's short help lists, and that its full help lists first, by command name. */
 const commonFlags: Readonly<Record<string, readonly Key[]>> = {
   plan: [...fleetFlags, "approved", "growthPercent", "centraliseMetrics", "survive", "format", "details", "failOn"],
-  grow: [...fleetFlags, "approved", "growthPercent", "to", "by", "horizon", "format", "rows", "failOn"],
+  grow: [...fleetFlags, "approved", "growthPercent", "to", "targetDate", "by", "horizon", "format", "rows", "failOn"],
   designs: [...fleetFlags, "survive", "rtoMinutes", "maxBlastRadius", "budget", "growthPercent", "format"],
   layouts: [...fleetFlags, "remoteManagement", "environments", "rtoMinutes", "residency", "upgradeFirst", "format"],
   compare: ["format", "failOn", "priceBook"],

@@ -7,17 +7,18 @@ import {dimElementWhenStale, el} from "./dom.js";
 /** Renders the signed difference between two values, such as "+178". It shows nothing if they are equal. */
 export function renderDeltaFromBaseline(value: number, baseline: number, unit = ""): HTMLElement {
   const text = formatDelta(value - baseline);
-  return deltaElement(text && text + unit);
+  return renderDelta(text && text + unit);
 }
 
 /** Renders the signed difference between two amounts in the display currency, such as "+$1,099". */
 export function renderMoneyDeltaFromBaseline(amount: number, baseline: number, currency: Currency): HTMLElement {
   const change = Math.round(amount) - Math.round(baseline);
-  return deltaElement(change ? `${change > 0 ? "+" : ""}${formatCurrencyAmount(change, currency)}` : "");
+  return renderDelta(change ? `${change > 0 ? "+" : ""}${formatCurrencyAmount(change, currency)}` : "");
 }
 
-function deltaElement(text: string): HTMLElement {
-  return el("span", {class: "delta", title: text ? "Change from the baseline" : undefined}, text);
+/** Renders a formatted difference as a pill, so that "9" and "+9" do not read as a sum. */
+export function renderDelta(text: string): HTMLElement {
+  return el("span", "delta", text && el("span", {title: "Change from the baseline"}, text));
 }
 
 /** Renders a placeholder for a difference whose baseline value is still being calculated. */

@@ -122,12 +122,26 @@ function render(): void {
       converted === inUsd ? "" : html`<p class="aside">${conversion}</p>`,
       html`<ul>${renderEntry(explanation, registered.catalog, 0)}</ul>`,
       renderUnderlyingParameters(explanation, registered.catalog),
-      html`<details class="aside"><summary>Path for <code>headroom explain</code></summary><code>${activePath}</code></details>`
+      renderPaths(explanation)
     );
   } catch {
     title.textContent = "This value is no longer in the plan"; // The inputs changed after the number was clicked.
     tree.replaceChildren();
   }
+}
+
+/** Renders the number's CLI path and the data file cell of each parameter, which only contributors and scripts need. */
+function renderPaths(explanation: Explanation): HTMLElement {
+  const list = html`<ul></ul>`;
+  const listCells = () => {
+    const terms = new Set([explanation]);
+    for (const term of terms) for (const operand of term.terms ?? []) terms.add(operand);
+    const cells = [...terms].flatMap(({label, cell}) =>
+      cell ? `${label}: data/${cell.file} (row ${cell.row}, column ${cell.column})` : []
+    );
+    list.replaceChildren(...[...new Set(cells)].map((text) => html`<li>${text}</li>`));
+  };
+  return html`<details class="aside paths" ontoggle=${listCells}><summary>CLI path and data files</summary><code>headroom explain ${activePath}</code>${list}</details>`;
 }
 
 const OPEN_LEVELS = 2;
@@ -207,9 +221,9 @@ const kindNames: Readonly<Record<string, string>> = {
 
 /**
  * Renders where a value in a formula comes from: the user's override, a scenario setting or a cited source. A citation
- * includes its date, evidence and data file row.
+ * includes its date and evidence.
  */
-function renderOrigin({field, source = "", section, cell, ...facts}: Explanation, {sources}: Catalog): HTMLElement {
+function renderOrigin({field, source = "", section, ...facts}: Explanation, {sources}: Catalog): HTMLElement {
   if (facts.defaultValue !== undefined)
     return html`<span class="origin"><b>Your value.</b> The default is ${formatQuantity(facts.defaultValue, facts.unit, formatUpToTenDecimals)}.</span>`;
 
@@ -226,8 +240,7 @@ function renderOrigin({field, source = "", section, cell, ...facts}: Explanation
     kind && (kindNames[kind] ?? kind),
     asOf ?? row?.date,
     confidence && `Confidence: ${confidence}`,
-    measuredRange && `Evidence: ${measuredRange}`,
-    cell && `data/${cell.file} (row ${cell.row}, column ${cell.column})`
+    measuredRange && `Evidence: ${measuredRange}`
   ];
   return html`<span class="origin">${link}${section && `, ${section}`}${reason}
     <small>${details.filter(Boolean).join(" · ")}</small></span>`;

@@ -165,6 +165,8 @@ export interface ValidatedTextBox {
   readonly message: HTMLElement;
   /** Sets the box's text, unless the user is typing or has not yet corrected an error. */
   readonly write: (text: string) => void;
+  /** Discards invalid text and its error. */
+  readonly reset: () => void;
 }
 
 /**
@@ -229,7 +231,12 @@ export function createValidatedTextBox(field: FieldDefinition, apply: (value: un
     control.value = text;
     showError("");
   }
-  return {control, message, write};
+
+  function reset(): void {
+    showError("");
+    write(current);
+  }
+  return {control, message, write, reset};
 }
 
 function getPlaceholder(field: FieldDefinition): string {

@@ -10,6 +10,7 @@ import {
 } from "../../lib/analyses/compare/option-rows.js";
 import {formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {formatNumber} from "../../lib/common/text/format.js";
+import {renderDelta} from "../delta.js";
 import {createButton, dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {registerReadOnlyPlan} from "../explain.js";
 import {type ComparisonResult, renderLayoutTable} from "../layouts/table.js";
@@ -133,6 +134,6 @@ function cellContent(
   const change = formatDeltaWithPercent(difference, baseline, format);
   return [
     path && value ? renderExplainableNumber(value, path, format) : format(value),
-    change && [" ", el("span", {class: "delta", title: "Change from the baseline"}, change)]
+    change && [" ", renderDelta(change)]
   ];
 }

@@ -22,16 +22,19 @@ export async function createGrowthForm(): Promise<HTMLElement> {
     ["always", createScenarioDropdown(multiSettingDropdownsByField.mode, apply)],
     ["compound", createEditor("growthPercent")],
     ["target", createScenarioFieldControl("to", apply)],
+    ["target", createScenarioFieldControl("targetDate", apply)],
     ["linear", createEditor("clustersNumber")],
     ["milestones", addFileImportButton("milestones", "Import spreadsheet", createEditor("milestones"), apply)],
     ["profiles", createEditor("profileGrowth")],
-    ["always", createScenarioFieldControl("by", apply)],
+    ["horizon", createScenarioFieldControl("horizon", apply)],
+    ["end", createScenarioFieldControl("by", apply)],
     ["always", createEditor("growthEvents")]
   ] as const;
 
   subscribe((context) => {
     const {scenario} = context;
-    const shown = ["always", getGrowthModel(scenario), scenario.classes.length > 0 && "profiles"];
+    const length = scenario.by === "none" ? "horizon" : "end";
+    const shown = ["always", length, getGrowthModel(scenario), scenario.classes.length > 0 && "profiles"];
     for (const [when, control] of controls) {
       control.hidden = !shown.includes(when);
       control.show(context);

@@ -25,7 +25,7 @@ import {getBomTierToggleState, switchableBomTierIds} from "../../lib/analyses/bo
 import type {Offer} from "../../lib/analyses/designs/offers/offer.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/common/text/currency.js";
-import {formatCount, formatNumber, formatPercent} from "../../lib/common/text/format.js";
+import {formatCount, formatNumber, formatPercent, lowerFirst} from "../../lib/common/text/format.js";
 import {insertNonBreakingCharacters} from "../../lib/common/text/unbroken.js";
 import {GLOBAL_REGION} from "../../lib/inputs/scenario/parse.js";
 import {offersGuideSizing} from "../../lib/inputs/scenario/platform.js";
@@ -350,8 +350,9 @@ function describePoolSizes(lines: readonly BomLine[]): string[] {
 const isOptional = (tier: BomTierId) => switchableBomTierIds.includes(tier);
 
 function createTierSwitch(tier: BomTierId, {live, bom}: Diagram): HTMLElement {
-  const {isOn, changes, lockedBecause} = getBomTierToggleState(tier, live.plan, bom);
-  const element = createButton("", () => changeScenario(changes), "switch");
+  const {isOn, changes, lockedBecause, requirement} = getBomTierToggleState(tier, live.plan, bom);
+  const message = requirement && `Changed the layout. The fleet controller ${lowerFirst(requirement)}.`;
+  const element = createButton("", () => changeScenario(changes, message), "switch");
   return Object.assign(element, {
     role: "switch",
     ariaChecked: String(isOn),
@@ -376,12 +377,12 @@ function renderPriceNote(tier: BomTierId, {live, bom, offers}: Diagram): HTMLEle
     return dimUntilServerIsChosen(el("small", "", existing && [existing, el("br", "")], scope, price), live);
   }
 
-  const {lockedBecause} = getBomTierToggleState(tier, live.plan, bom);
+  const {lockedBecause, requirement} = getBomTierToggleState(tier, live.plan, bom);
   if (lockedBecause) return el("small", "", lockedBecause);
   const offer = offers?.value.find(({id}) => id === tier);
   const price = offer && [offer.price, offer.note].filter(Boolean).join(", ");
   const poolLabel = tier === "etcd" ? "Isolates disk I/O and node failures" : "Optional dedicated nodes";
-  const label = clusterTiers.includes(tier) ? poolLabel : "Optional";
+  const label = clusterTiers.includes(tier) ? poolLabel : (requirement ?? "Optional");
   const note = el(
     "small",
     "",

@@ -3,7 +3,7 @@
 import {formatMachineCount, sumBomLines} from "../../lib/analyses/bom/groups.js";
 import {abbreviateNonCashCost, computeDepreciationInWholeUsd} from "../../lib/analyses/growth/money.js";
 import type {OverviewPageGrowthForecast} from "../../lib/analyses/queries/overview.js";
-import {formatCurrencyAmount, formatCurrencyWithDecimals, formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/common/text/format.js";
 import {getHostingPriceBookId} from "../../lib/inputs/scenario/region-providers.js";
 import {countMonthsUntil, formatShortMonth} from "../../lib/model/base/forecast-dates.js";
@@ -11,7 +11,6 @@ import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {estimateWorkloadControlPlaneFees} from "../../lib/model/cost/workload-fees.js";
 import {getPurchasedServerCount, type Plan} from "../../lib/model/plan/plan.js";
 import {describeOnPremisesCharges} from "../../lib/notices/headline.js";
-import {describeWorkloadLicenses} from "../../lib/notices/workload-licenses.js";
 import {
   awaitsUpfront,
   buildCurrentAndBaselineBoms,
@@ -22,17 +21,14 @@ import {renderDeltaFromBaseline, renderDeltaLoadingPlaceholder, renderMoneyDelta
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {getSiteRootUrl} from "../explain.js";
 import {renderLicenseNote} from "../license-note.js";
-import {type BackgroundCalculationResult, dimUntilServerIsChosen, type PlanRenderContext} from "../state/live-plan.js";
+import {dimUntilServerIsChosen, type PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber} from "../table.js";
 
 /**
  * Renders the Overview's key numbers: management cluster count, compute, time until capacity runs out, and costs. Each
  * shows its change from the baseline.
  */
-export function renderOverviewKeyFigures(
-  view: CurrentAndBaselinePlans,
-  budget?: BackgroundCalculationResult<number | undefined>
-): HTMLElement {
+export function renderOverviewKeyFigures(view: CurrentAndBaselinePlans): HTMLElement {
   const {live, baseline, forecast} = view;
   const {plan, currency} = live;
   const {bom, before} = buildCurrentAndBaselineBoms(view);
@@ -77,10 +73,7 @@ export function renderOverviewKeyFigures(
       renderExplainableNumber(total.monthly, "cost.eachMonth.plan", money),
       renderMoneyDeltaFromBaseline(total.monthly, totalBefore.monthly, currency)
     ],
-    getHostingPriceBookId(plan.scenario) === "onprem" ? describeOnPremisesCharges(plan) : "Cloud charges",
-    total.amortized !== total.monthly && `Amortized monthly: ${money(total.amortized)}`,
-    describeWorkloadClusterCost(live),
-    describeWorkloadLicenses(plan, currency)
+    describeMonthly(live)
   );
 
   return el(
@@ -91,25 +84,20 @@ export function renderOverviewKeyFigures(
     dimElementWhenStale(renderRunwayFigure(view), isCurrent),
     needsForecastForUpfront(live) ? dimElementWhenStale(upfront, isCurrent) : dimUntilServerIsChosen(upfront, live),
     dimUntilServerIsChosen(monthly, live),
-    dimElementWhenStale(renderTcoFigure(view, budget), isCurrent)
+    dimElementWhenStale(renderTcoFigure(view), isCurrent)
   );
 }
 
-/**
- * Returns a cost note: the amortized cost per cluster if the plan hosts control planes, or else the cloud's fees for
- * workload control planes, which the total excludes. Returns `undefined` if neither applies.
- */
-function describeWorkloadClusterCost({plan, catalog: {prices}, currency}: PlanRenderContext): string | undefined {
-  if (plan.cost && plan.bill.some(({role}) => role === "hosted-control-planes"))
-    return `Amortized per cluster: ${formatCurrencyWithDecimals(plan.cost.perCluster.plan * currency.rate, currency)}`;
-
-  const fees = prices && estimateWorkloadControlPlaneFees(plan.scenario, prices);
-  return fees && `Excludes ${formatUsdInCurrency(fees.monthly, currency)} in workload control plane fees`;
+/** Says what the monthly cost covers or, if the workload clusters cost more on top of it, what it excludes. */
+function describeMonthly({plan, catalog: {prices}, currency}: PlanRenderContext): string {
+  const fees = (prices && estimateWorkloadControlPlaneFees(plan.scenario, prices)?.monthly) || 0;
+  const excluded = fees + (plan.cost?.workloadLicenses?.month.plan ?? 0);
+  if (excluded) return `Excludes ${formatUsdInCurrency(excluded, currency)} in workload fees`;
+  return getHostingPriceBookId(plan.scenario) === "onprem" ? describeOnPremisesCharges(plan) : "Cloud charges";
 }
 
-function renderFigure(name: string, value: ElementChild, ...notes: ElementChild[]): HTMLElement {
-  const details = notes.map((note) => note && el("small", "", note));
-  return el("div", "", el("dt", "", name), el("dd", "", el("b", "", value), details));
+function renderFigure(name: string, value: ElementChild, note?: ElementChild): HTMLElement {
+  return el("div", "", el("dt", "", name), el("dd", "", el("b", "", value), el("small", "", note ?? "\u00a0")));
 }
 
 const unit = (name: string) => el("span", "unit", ` ${name}`);
@@ -162,7 +150,7 @@ function renderRunwayFigure(view: CurrentAndBaselinePlans): HTMLElement {
   const name = "Capacity runway";
   if (!forecast) return renderFigure(name, "…");
 
-  const {months, shortages, enough} = forecast.value;
+  const {months, enough} = forecast.value;
   const runway = computeRunwayMonths(forecast.value);
   const horizon = months.length - 1;
   const change = renderForecastDelta(view, (before) => {
@@ -174,16 +162,11 @@ function renderRunwayFigure(view: CurrentAndBaselinePlans): HTMLElement {
   });
   const capacity = enough === null ? "No capacity limit" : `Capacity: ${formatCount(enough, "clusters")}`;
 
-  const [shortage] = shortages;
   const value = runway === undefined ? `${horizon}+` : String(runway);
-  const end = runway === 0 ? "Over capacity now" : shortage && `Full in ${formatShortMonth(shortage.date)}`;
-  return renderFigure(name, [value, unit(value === "1" ? "month" : "months"), change], capacity, end);
+  return renderFigure(name, [value, unit(value === "1" ? "month" : "months"), change], capacity);
 }
 
-function renderTcoFigure(
-  view: CurrentAndBaselinePlans,
-  budget: BackgroundCalculationResult<number | undefined> | undefined
-): HTMLElement {
+function renderTcoFigure(view: CurrentAndBaselinePlans): HTMLElement {
   const {live, forecast} = view;
   const {currency} = live;
   const money = forecast?.value.money;
@@ -200,16 +183,9 @@ function renderTcoFigure(
     {href: `${getSiteRootUrl()}pages/cost.html#payments`},
     formatUsdInCurrency(money.tco, currency)
   );
-  const depreciation = computeDepreciationInWholeUsd(money);
-  const includes = depreciation
-    ? `Includes ${formatUsdInCurrency(depreciation, currency)} in ${abbreviateNonCashCost(money)}`
+  const includes = computeDepreciationInWholeUsd(money)
+    ? `With ${abbreviateNonCashCost(money)}`
     : `Through ${formatShortMonth(money.until)}`;
-  const p90 = `P90 budget: ${budget?.value === undefined ? "…" : formatUsdInCurrency(budget.value, currency)}`;
-  return renderFigure(
-    formatTcoLabel(money.months),
-    [value, change],
-    includes,
-    dimElementWhenStale(el("span", "", p90), budget?.input === live.input),
-    renderLicenseNote(live.plan)
-  );
+  const licenses = renderLicenseNote(live.plan, "without licenses");
+  return renderFigure(formatTcoLabel(money.months), [value, change], [includes, licenses && [", ", licenses]]);
 }

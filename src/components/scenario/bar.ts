@@ -11,7 +11,7 @@ import {completeScenario, getDefaultMachineCount} from "../../lib/inputs/scenari
 import {findScaleTier} from "../../lib/model/base/guide.js";
 import {resolvePlatformId} from "../../lib/model/demand/platform.js";
 import type {FleetSizeSliderMode} from "../../lib/model/plan/design-zones.js";
-import {createButton, createSegmentedControl, el, setText} from "../dom.js";
+import {createButton, el, setText} from "../dom.js";
 import {reportLoadFailure} from "../load-failure.js";
 import {openOtherPlan} from "../state/live-plan.js";
 import type {ScenarioStore} from "../state/store.js";
@@ -27,7 +27,7 @@ export function createScenarioInputBar(
   settings: HTMLElement
 ): HTMLElement {
   const sliders = createFleetSliders(store, editField);
-  const presets = createPresetButtons(store, sliders.recenter);
+  const presets = createPresetSelect(store, sliders.recenter);
   const shortcuts = createSettingShortcuts(editField);
 
   const show = () => {
@@ -48,10 +48,11 @@ export function createScenarioInputBar(
   );
 }
 
-function createPresetButtons(store: ScenarioStore, onApply: () => void) {
-  const labels = Object.fromEntries(scaleTierPresets.map(({id, label}) => [id, label]));
-  const element = createSegmentedControl("Scale tier", labels, undefined, (id) => {
-    const preset = scaleTierPresets.find((candidate) => candidate.id === id);
+function createPresetSelect(store: ScenarioStore, onApply: () => void) {
+  const options = scaleTierPresets.map(({id, label}) => el("option", {value: id}, label));
+  const element = el("select", {"aria-label": "Scale tier"}, options);
+  element.addEventListener("change", () => {
+    const preset = scaleTierPresets.find(({id}) => id === element.value);
     if (!preset) return;
 
     // Differences from another example say nothing about the user's fleet, so only their own baseline is kept.
@@ -62,8 +63,7 @@ function createPresetButtons(store: ScenarioStore, onApply: () => void) {
     onApply();
   });
   const show = (scenario: Scenario) => {
-    const tier = findScaleTier(scenario, store.catalog);
-    for (const preset of element.querySelectorAll("button")) preset.ariaPressed = String(preset.value === tier);
+    element.value = findScaleTier(scenario, store.catalog);
   };
   return {element, show};
 }

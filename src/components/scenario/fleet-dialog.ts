@@ -1,9 +1,13 @@
 // Opens the Plan your fleet dialog, which replaces an example with the user's own plan. It loads on demand.
 
 import {formatMachineCount, sumBomLines} from "../../lib/analyses/bom/groups.js";
+import {findFleetControllerLayout} from "../../lib/analyses/bom/switches.js";
+import {applyChanges} from "../../lib/analyses/designs/candidates/settings.js";
 import {formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {formatNumber} from "../../lib/common/text/format.js";
 import {getErrorMessage} from "../../lib/common/text/parse.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {createNewPlanInput} from "../../lib/inputs/scenario/forms/new-plan.js";
 import {completeScenario, resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
 import {describeProblemForLead} from "../../lib/notices/summary.js";
@@ -42,7 +46,7 @@ export function openFleetDialog(page: ScenarioStore): void {
     for (const question of questions) question.show({scenario, input, catalog});
 
     result.ariaBusy = "true";
-    const text = await loadPricesAndComputePlan(catalog, input).then(
+    const text = await planAnswers(input, catalog).then(
       summarizePlan,
       (error: unknown) => `The plan could not be calculated: ${getErrorMessage(error)}.`
     );
@@ -51,7 +55,7 @@ export function openFleetDialog(page: ScenarioStore): void {
     result.ariaBusy = null;
   }
 
-  function submit(event: SubmitEvent): void {
+  async function submit(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     const invalid = form.querySelector<HTMLElement>('[aria-invalid="true"]');
     if (invalid) {
@@ -59,10 +63,11 @@ export function openFleetDialog(page: ScenarioStore): void {
       return;
     }
 
-    // A choice of hosts may remain from before the user selected a cloud.
-    if (resolvePriceBookId(answers.value) !== "onprem") answers.set({hosts: undefined});
+    // The page reports a plan that cannot be calculated.
+    const {input} = await planAnswers(answers.value, catalog).catch(() => ({input: answers.value}));
+    if (!dialog.open) return;
     dialog.close();
-    page.replaceWithBaseline(answers.value, answers.value, "Replaced the example with your fleet.");
+    page.replaceWithBaseline(input, input, "Replaced the example with your fleet.");
     if (isRunning) location.assign(getWhatYouHaveUrl());
     else focusHeading();
   }
@@ -79,6 +84,19 @@ export function openFleetDialog(page: ScenarioStore): void {
   form.querySelector("input")?.select();
 }
 
+/** Plans the answers, without those that a later answer made moot, and with the layout that the fleet controller needs. */
+async function planAnswers(answers: ScenarioInput, catalog: Catalog): Promise<PlanRenderContext> {
+  const {managedControlPlane} = answers;
+  const moot = [
+    ...(resolvePriceBookId(answers) === "onprem" ? [] : ["hosts", "bareMetal"]),
+    ...(managedControlPlane ? ["etcdNodes"] : [])
+  ];
+  const input: ScenarioInput = Object.fromEntries(Object.entries(answers).filter(([key]) => !moot.includes(key)));
+  const live = await loadPricesAndComputePlan(catalog, input);
+  const layout = input.fleetController && findFleetControllerLayout(live.plan);
+  return layout ? loadPricesAndComputePlan(catalog, applyChanges(input, layout.changes)) : live;
+}
+
 /** States a plan's hardware and cost, or why it cannot be built. */
 function summarizePlan(live: PlanRenderContext): string {
   const problem = describeProblemForLead(live.plan, live.catalog);
@@ -88,7 +106,9 @@ function summarizePlan(live: PlanRenderContext): string {
   const {vcpu, upfront, monthly} = sumBomLines(lines);
   const format = (amount: number) => formatCurrencyAmount(amount, live.currency);
   const cost = `${upfront ? `${format(upfront)} upfront and ` : ""}${format(monthly)}/month`;
-  return `${formatMachineCount(lines)}, ${formatNumber(vcpu)} vCPU, ${cost}`;
+  const {clusters} = live.plan.management;
+  const count = clusters > 1 ? `${clusters} management clusters, ` : "";
+  return `${count}${formatMachineCount(lines)}, ${formatNumber(vcpu)} vCPU, ${cost}`;
 }
 
 /** Moves the focus to the page's answer, because the button that opened the dialog is gone. */

@@ -1,10 +1,14 @@
-// Builds the four questions of the Plan your fleet dialog: size, infrastructure, platform and hardware.
+// Builds the questions of the Plan your fleet dialog: size, growth, infrastructure, regions, tiers and hardware.
 
 import {range} from "d3-array";
+import {omitDayIfFirstOfMonth} from "../../lib/common/text/dates.js";
 import {formatNumber} from "../../lib/common/text/format.js";
 import {scenarioFields} from "../../lib/inputs/scenario/fields.js";
-import {type ScenarioFormContext, toFormOptions} from "../../lib/inputs/scenario/forms/form.js";
-import {resizeRegionList} from "../../lib/inputs/scenario/forms/new-plan.js";
+import {formatNumberCell, type ScenarioFormContext, toFormOptions} from "../../lib/inputs/scenario/forms/form.js";
+import {getGrowthModel} from "../../lib/inputs/scenario/forms/growth-model.js";
+import {regionSharesForm, resizeRegionList} from "../../lib/inputs/scenario/forms/new-plan.js";
+import {DEFAULT_GROWTH_PERCENT} from "../../lib/inputs/scenario/growth-fields.js";
+import {getBomTier} from "../../lib/inputs/tiers/registry.js";
 import {createSegmentedControl, type ElementChild, el} from "../dom.js";
 import {
   createErrorMessageElement,
@@ -16,6 +20,7 @@ import {
 } from "../inputs.js";
 import {addFileImportButton} from "../lists.js";
 import {multiSettingDropdownsByField} from "../settings/combined-selects.js";
+import {createMultiValueSettingEditor} from "../settings/form-editor.js";
 
 type Dropdown = Omit<ScenarioDropdownDefinition, "help">;
 
@@ -38,8 +43,10 @@ export function createFleetQuestions(
 ): ScenarioFieldControl[] {
   return [
     createSizeQuestion(apply),
+    createGrowthQuestion(apply),
     createInfrastructureQuestion(apply),
-    createPlatformQuestion(apply),
+    createRegionsQuestion(apply),
+    createTiersQuestion(apply),
     createHardwareQuestion(apply, onRunningChange)
   ];
 }
@@ -85,28 +92,94 @@ function createSizeQuestion(apply: ScenarioChangeHandler): ScenarioFieldControl 
   return renderQuestion("Size", answer.show, answer);
 }
 
+function createGrowthQuestion(apply: ScenarioChangeHandler): ScenarioFieldControl {
+  const labels = {target: "To a target", compound: "Percent per year", none: "None"};
+  const createBox = (key: "to" | "targetDate" | "growthPercent") => {
+    const box = createValidatedTextBox(scenarioFields[key], (value) => apply({[key]: value}));
+    box.control.ariaLabel = scenarioFields[key].label;
+    return box;
+  };
+  const boxes = {to: createBox("to"), targetDate: createBox("targetDate"), growthPercent: createBox("growthPercent")};
+  boxes.growthPercent.control.placeholder = String(DEFAULT_GROWTH_PERCENT);
+  const target = el("span", "", boxes.to.control, " clusters by ", boxes.targetDate.control);
+  const rate = el("span", "", boxes.growthPercent.control, "% per year");
+  const messages = Object.values(boxes).map(({message}) => message);
+
+  let context: ScenarioFormContext;
+  /** The user's choice stays while its box is empty or 0. */
+  let choice: string | undefined;
+  const choices = createSegmentedControl("Growth model", labels, undefined, (id) => {
+    if (id === choice) return;
+    choice = id;
+    // An error in a box that is about to be hidden could not be corrected.
+    for (const box of Object.values(boxes)) box.reset();
+    const changes = multiSettingDropdownsByField.mode.toChanges(id === "target" ? id : "compound", context);
+    apply({...changes, clustersPercent: undefined, ...(id === "none" && {growthPercent: 0})});
+    if (id !== "none") boxes[id === "target" ? "to" : "growthPercent"].control.select();
+  });
+
+  function show(next: ScenarioFormContext): void {
+    context = next;
+    const {to, targetDate, growthPercent} = context.scenario;
+    choice ??= growthPercent === 0 ? "none" : getGrowthModel(context.scenario);
+    for (const button of choices.querySelectorAll("button")) button.ariaPressed = String(button.value === choice);
+    target.hidden = choice !== "target";
+    rate.hidden = choice !== "compound";
+    boxes.to.write(to === "none" ? "" : formatNumber(to));
+    boxes.targetDate.write(targetDate === "none" ? "" : omitDayIfFirstOfMonth(targetDate));
+    boxes.growthPercent.write(growthPercent === "auto" ? "" : formatNumberCell(growthPercent));
+  }
+  return renderQuestion("Growth", show, el("div", "row", choices, target, rate, messages));
+}
+
 function createInfrastructureQuestion(apply: ScenarioChangeHandler): ScenarioFieldControl {
   const message = createErrorMessageElement();
   const provider = createSelect({...multiSettingDropdownsByField.provider, label: "Runs on"}, apply, message);
+  const platform = createSelect({...multiSettingDropdownsByField.platform, label: "Managed with"}, apply, message);
   const regions = createSelect(regionCount, apply, message);
   const noun = el("span", "");
 
   function show(context: ScenarioFormContext): void {
-    provider.show(context);
-    regions.show(context);
+    for (const select of [provider, platform, regions]) select.show(context);
     noun.textContent = context.scenario.regions.length === 1 ? "region" : "regions";
   }
-  return renderQuestion(
-    "Runs on",
-    show,
-    el("div", "row", provider, el("span", "", "in ", regions, " ", noun), message)
-  );
+  const answer = [provider, el("span", "", "with ", platform), el("span", "", "in ", regions, " ", noun), message];
+  return renderQuestion("Runs on", show, el("div", "row", answer));
 }
 
-function createPlatformQuestion(apply: ScenarioChangeHandler): ScenarioFieldControl {
-  const message = createErrorMessageElement();
-  const platform = createSelect({...multiSettingDropdownsByField.platform, label: "Managed with"}, apply, message);
-  return renderQuestion("Managed with", platform.show, el("div", "row", platform, message));
+function createRegionsQuestion(apply: ScenarioChangeHandler): ScenarioFieldControl {
+  const editor = createMultiValueSettingEditor(regionSharesForm, "", apply);
+  // The generated names are placeholders, so typing replaces them.
+  editor.addEventListener("focusin", ({target}) => target instanceof HTMLInputElement && target.select());
+  const question = renderQuestion(
+    "Regions",
+    (context) => {
+      question.hidden = context.scenario.regions.length < 2;
+      editor.show(context);
+    },
+    editor
+  );
+  return question;
+}
+
+function createTiersQuestion(apply: ScenarioChangeHandler): ScenarioFieldControl {
+  const tiers = (["etcd", "thanos", "fleet"] as const).flatMap((id) => {
+    const {name, setting, scope} = getBomTier(id);
+    if (!setting) return [];
+    const value = scope === "global" || "own";
+    const checkbox = el("input", {type: "checkbox"});
+    checkbox.onchange = () => apply({[setting]: checkbox.checked ? value : undefined});
+    return {id, setting, value, checkbox, label: el("label", "", checkbox, ` ${name}`)};
+  });
+
+  function show({scenario}: ScenarioFormContext): void {
+    for (const {id, setting, value, checkbox, label} of tiers) {
+      checkbox.checked = scenario[setting] === value;
+      label.hidden = id === "etcd" ? scenario.managedControlPlane : id === "fleet" && scenario.clusters === 1;
+    }
+  }
+  const labels = tiers.map(({label}) => label);
+  return renderQuestion("Include", show, el("div", "row", labels));
 }
 
 function createSelect(dropdown: Dropdown, apply: ScenarioChangeHandler, message: HTMLElement): ScenarioFieldControl {
@@ -131,6 +204,7 @@ function createHardwareQuestion(
   const labels = {
     existing: "Existing VM hosts",
     new: "New servers",
+    metal: "Bare metal",
     cloud: "New cloud instances",
     running: "A running cluster"
   };
@@ -139,12 +213,14 @@ function createHardwareQuestion(
   const choices = createSegmentedControl("Hardware options", labels, undefined, (id) => {
     isRunning = id === "running";
     onRunningChange(isRunning);
-    apply({hosts: id === "existing" || id === "new" ? id : undefined});
+    if (id === "metal") apply({hosts: "new", bareMetal: true});
+    else apply({hosts: id === "existing" || id === "new" ? id : undefined, bareMetal: undefined});
   });
 
   function show({scenario}: ScenarioFormContext): void {
-    const offered = scenario.priceBook === "onprem" ? ["existing", "new"] : ["cloud"];
-    const selected = isRunning ? "running" : offered.includes(scenario.hosts) ? scenario.hosts : "cloud";
+    const offered = scenario.priceBook === "onprem" ? ["existing", "new", "metal"] : ["cloud"];
+    const hosts = scenario.bareMetal && scenario.hosts === "new" ? "metal" : scenario.hosts;
+    const selected = isRunning ? "running" : offered.includes(hosts) ? hosts : "cloud";
     for (const button of choices.querySelectorAll("button")) {
       button.hidden = ![...offered, "running"].includes(button.value);
       button.ariaPressed = String(button.value === selected);

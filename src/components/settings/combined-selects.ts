@@ -115,7 +115,7 @@ const growthModel: ScenarioDropdownDefinition = {
   state: ({scenario}) => ({options: Object.entries(growthModelLabels), value: getGrowthModel(scenario)}),
   toChanges(value, {scenario}) {
     const model = value as GrowthModel;
-    const reset = {to: undefined, growthPercent: undefined, mode: undefined};
+    const reset = {to: undefined, targetDate: undefined, growthPercent: undefined, mode: undefined};
     if (model === "target") return {...reset, to: Math.min(scenarioFields.to.max, 2 * scenario.clusters)};
     // A period that was chosen for a number of clusters must not make the default rate monthly.
     if (model === "compound") return {...reset, ...(scenario.clustersPercent === "auto" && {per: undefined})};

@@ -1,9 +1,11 @@
 // Describes the on/off switch of each optional BOM tier.
 
-import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import type {Scenario, ScenarioInput} from "../../inputs/scenario/fields.js";
+import {usesHybridHub} from "../../inputs/scenario/region-providers.js";
 import {type BomTierId, bomTiers, getBomTier} from "../../inputs/tiers/registry.js";
 import {getSizingMethodTraits} from "../../model/base/basis-traits.js";
 import {isXlOrExtremeScaleTier} from "../../model/base/guide.js";
+import {getInputs} from "../../model/plan/bom-plan.js";
 import {hasOwnedPools} from "../../model/plan/existing-design.js";
 import {isProvidedByManagedService, type Plan} from "../../model/plan/plan.js";
 import type {Bom} from "./bom.js";
@@ -20,6 +22,8 @@ export interface BomTierToggleState {
   readonly changes: ScenarioInput;
   /** The reason why the switch cannot be flipped, or "" if it can. */
   readonly lockedBecause: string;
+  /** What else turning the tier on changes, such as "Needs a second management cluster". */
+  readonly requirement?: string;
 }
 
 /**
@@ -32,8 +36,32 @@ export function getBomTierToggleState(id: BomTierId, plan: Plan, {lines}: Bom): 
   if (id === "object-storage") return {isOn, changes: {}, lockedBecause: "Needed only if you enable Thanos"};
 
   const value = scope === "global" ? !isOn : isOn ? "shared" : "own";
-  return {isOn, changes: {[setting]: value}, lockedBecause: describeLock(id, isOn, plan)};
+  const layout = id === "fleet" && !isOn ? findFleetControllerLayout(plan) : undefined;
+  return {
+    isOn,
+    ...layout,
+    changes: {...layout?.changes, [setting]: value},
+    lockedBecause: describeLock(id, isOn, plan)
+  };
 }
+
+/** Returns the layout that gives the fleet controller several management clusters, unless the plan has them already. */
+export function findFleetControllerLayout(
+  plan: Plan
+): {readonly changes: ScenarioInput; readonly requirement: string} | undefined {
+  const inputs = getInputs(plan);
+  if (plan.management.clusters > 1 || !canAddManagementCluster(inputs)) return undefined;
+
+  const isRegional = inputs.regions.length > 1 && !usesHybridHub(inputs);
+  const count = inputs.managementClusters === "auto" ? {} : ({managementClusters: "auto"} as const);
+  if (isRegional)
+    return {changes: {...count, layout: "regional"}, requirement: "Needs a management cluster in each region"};
+
+  const layout = inputs.layout === "auto" ? {} : ({layout: "auto"} as const);
+  return {changes: {...count, ...layout, minManagementClusters: 2}, requirement: "Needs a second management cluster"};
+}
+
+const canAddManagementCluster = ({clusters, lockHardware}: Scenario): boolean => clusters > 1 && !lockHardware;
 
 function describeLock(id: BomTierId, isOn: boolean, plan: Plan): string {
   const {scenario, management} = plan;
@@ -44,7 +72,8 @@ function describeLock(id: BomTierId, isOn: boolean, plan: Plan): string {
     return isFromGuide || scenario.basis === "guide" ? guideLock : "";
   }
   if (id === "fleet") {
-    if (!isOn && management.clusters < 2) return "Available only with two or more management clusters";
+    if (!isOn && management.clusters < 2 && !canAddManagementCluster(getInputs(plan)))
+      return "Available only with two or more management clusters";
     return isOn && management.layout === "hierarchical" ? "Part of the hierarchical layout" : guideLock;
   }
   if (id === "etcd") return isProvidedByManagedService({role: id}, plan) ? "Managed by the cloud provider" : guideLock;

@@ -40,7 +40,7 @@ export interface FormattedScenarioSettingGroup {
 }
 
 /** The growth settings that a printout combines into a description of the forecast instead of listing one by one. */
-const growthKeys: readonly FieldKey[] = ["to", "growthPercent", "by", "mode", "start", "horizon"];
+const growthKeys: readonly FieldKey[] = ["to", "targetDate", "growthPercent", "by", "mode", "start", "horizon"];
 
 const isOnPremises = ({priceBook}: Scenario) => priceBook === "onprem";
 const isInCloud = (scenario: Scenario) => !isOnPremises(scenario);
@@ -164,7 +164,8 @@ function describeGrowthModel(growth: GrowthForecastInputs): string {
 }
 
 function describeFleetGrowth({scenario, settings}: GrowthForecastInputs): string {
-  if (scenario.to !== "none") return `Linear, to ${formatCount(scenario.to, "clusters")}`;
+  const date = scenario.targetDate === "none" ? "" : ` by ${formatForecastDate(scenario.targetDate)}`;
+  if (scenario.to !== "none") return `Linear, to ${formatCount(scenario.to, "clusters")}${date}`;
   if (settings.mode === "milestones") return formatFieldForDisplay("milestones", scenario) || "None";
 
   const isCompound = settings.mode === "compound";

@@ -108,10 +108,12 @@ export const scenarioFields = {
     Average nodes per workload cluster, as an alternative to the machine count. The machine count then follows the cluster count, also in a sweep.`,
   to: defineField("Fleet", "Target clusters", defineIntegerConstraints(1, 50_000, "clusters"), "none")`
     Number of workload clusters that the fleet will grow to. The plan then includes a monthly forecast and an action plan.`,
+  targetDate: defineField("Fleet", "Target date", {type: "date"}, "none")`
+    Date on which the fleet reaches its target cluster count, such as 2028-12. It then stays at that size. Without a date, it reaches the target at the end of the forecast.`,
   growthPercent: defineField("Fleet", "Annual growth", defineDecimalConstraints(-99, 1_000, "%"), "auto")`
     Annual fleet growth in percent, used for the forecast if no target cluster count is set. Auto assumes 20%.`,
   by: defineField("Fleet", "End date", {type: "date"}, "none")`
-    End date of the forecast, such as 2028-12. If you set a target cluster count, the fleet reaches it on this date.`,
+    End date of the forecast, such as 2028-12. It replaces the planning horizon.`,
   regions: defineField("Regions and isolation", "Regions", {type: "regions", maxItems: 10}, [
     {name: "region-1", share: 1}
   ])`

@@ -73,6 +73,7 @@ const replacedFields: readonly string[] = [
   "classes",
   "environments",
   "to",
+  "targetDate",
   "regions",
   "layout",
   "managementClusters",

@@ -18,7 +18,10 @@ const ARBITRARY_DATE = "2026-12-31";
  */
 export function withDate(catalog: Catalog, input: ScenarioInput, today: string | undefined): Catalog {
   const hasDates =
-    (input.by ?? "none") !== "none" || input.mode === "milestones" || input.growthEvents?.length || input.approved;
+    [input.by, input.targetDate].some((date = "none") => date !== "none") ||
+    input.mode === "milestones" ||
+    input.growthEvents?.length ||
+    input.approved;
   return today && hasDates && catalog.today !== today ? getDatedCatalog(catalog, today) : catalog;
 }
 
@@ -28,7 +31,10 @@ const getDatedCatalog = memoize((catalog: Catalog, today: string): Catalog => ({
 export function resolveGrowth(scenario: Scenario, {today}: Catalog): GrowthForecastInputs {
   const date = today ?? (scenario.start === "auto" ? scenario.approved?.date : scenario.start);
   if (date) return resolveForecastInputs(scenario, date);
-  return resolveForecastInputs({...scenario, by: "none", milestones: [], growthEvents: []}, ARBITRARY_DATE);
+  return resolveForecastInputs(
+    {...scenario, by: "none", targetDate: "none", milestones: [], growthEvents: []},
+    ARBITRARY_DATE
+  );
 }
 
 /** Returns the month in which an event starts a period. Nothing changes on the horizon date, so that one is early. */

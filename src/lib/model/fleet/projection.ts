@@ -87,15 +87,24 @@ export function resolveForecastInputs(scenario: Scenario, today: string): Growth
     leadDays,
     step,
     ...(to !== "none"
-      ? {
-          mode: "linear",
-          per: "month",
-          clustersNumber: (to + arrivedClusters - clusters) / months,
-          machinesNumber: "auto"
-        }
+      ? resolveTarget({...scenario, to}, start, (to + arrivedClusters - clusters) / months)
       : growthPercent !== "auto" && {mode: "compound", per: "year", clustersPercent: growthPercent})
   };
   return {scenario, start, today, events, arrivedClusters, isAssumed: !specifiesGrowth(scenario), settings};
+}
+
+/** Expresses a target as a milestone if it has a date, and otherwise as linear growth to the end of the forecast. */
+function resolveTarget(
+  {to, targetDate}: Scenario & {readonly to: number},
+  start: string,
+  clustersPerMonth: number
+): Partial<ResolvedFleetGrowthSettings> {
+  if (targetDate === "none")
+    return {mode: "linear", per: "month", clustersNumber: clustersPerMonth, machinesNumber: "auto"};
+
+  // A milestone on or before the start would replace today's fleet.
+  const date = addMonths(start, Math.max(1, countMonthsUntil(targetDate, start)));
+  return {mode: "milestones", milestones: [{date, clusters: to}]};
 }
 
 function resolveStart(scenario: Scenario, today: string): string {
@@ -260,13 +269,16 @@ function projectProfiles(
   {scenario, start, settings}: GrowthForecastInputs
 ): Omit<MonthlyFleetSize, "month" | "date"> {
   const ownGrowth = indexProfileGrowth(scenario.profileGrowth);
-  const months = Math.max(1, scenario.by === "none" ? scenario.horizon : countMonthsUntil(scenario.by, start));
+  const isDated = scenario.to !== "none" && scenario.targetDate !== "none";
+  const end = isDated ? scenario.targetDate : scenario.by;
+  const months = Math.max(1, end === "none" ? scenario.horizon : countMonthsUntil(end, start));
+  const elapsed = isDated ? Math.min(month, months) : month;
   const own = scenario.classes.flatMap((profile) => {
     const growth = ownGrowth.get(profile.name);
     if (!growth) return [];
     const clusters =
       "target" in growth
-        ? profile.clusters + ((growth.target - profile.clusters) * month) / months
+        ? profile.clusters + ((growth.target - profile.clusters) * elapsed) / months
         : profile.clusters * (1 + growth.percent / 100) ** (month / MONTHS_PER_YEAR);
     return {...profile, clusters: Math.max(1, Math.round(clusters))};
   });

@@ -2,15 +2,22 @@
 
 import {formatUsd, lowerFirst} from "../../../common/text/format.js";
 import {formatMessage, type MessageKey} from "../../../inputs/catalog/messages.js";
+import {type Scenario, scenarioFields} from "../../../inputs/scenario/fields.js";
+import {bomTiers} from "../../../inputs/tiers/registry.js";
 import {formatTcoLabel} from "../../../model/cost/cost.js";
 import type {Fleet} from "../candidates/settings.js";
-import {type DesignSearchResult, getCurrentDesign, qualifies, savesEnough} from "../search.js";
+import {type DesignSearchResult, getCurrentDesign, qualifies, type RankedDesign, savesEnough} from "../search.js";
 import {type Offer, priceOffer} from "./offer.js";
 
-/** Offers the recommended design if it saves over 5% and gives nothing up, and otherwise returns `null`. */
-export function offerCheaperDesign(search: DesignSearchResult, {input, catalog, today}: Fleet): Offer | null {
+/**
+ * Offers the recommended design if it saves over 5%, gives nothing up and keeps the tiers and the layout that the user
+ * chose. Otherwise, it returns `null`.
+ */
+export function offerCheaperDesign(search: DesignSearchResult, {input, scenario, catalog, today}: Fleet): Offer | null {
+  const current = getCurrentDesign(search);
   const recommended = search.designs.find(({isRecommended}) => isRecommended);
-  if (!recommended || recommended.tradeOff || !savesEnough(recommended, getCurrentDesign(search))) return null;
+  if (!recommended || recommended.tradeOff || !savesEnough(recommended, current)) return null;
+  if (!keepsTiers(recommended, current, scenario) || !keepsLayout(recommended, current, scenario)) return null;
 
   const offer = priceOffer(input, recommended.changes, catalog, today);
   return {
@@ -24,6 +31,25 @@ export function offerCheaperDesign(search: DesignSearchResult, {input, catalog, 
       tco: formatTcoLabel(search.months)
     })
   };
+}
+
+function keepsTiers(design: RankedDesign, current: RankedDesign, scenario: Scenario): boolean {
+  const chosen = bomTiers.filter(({setting}) => setting && (scenario[setting] === true || scenario[setting] === "own"));
+  return chosen.every(({id}) => !current.tcoParts[id] || design.tcoParts[id]);
+}
+
+/** A chosen count can fall, as long as the layout stays the same. */
+function keepsLayout(design: RankedDesign, current: RankedDesign, scenario: Scenario): boolean {
+  const {layout, managementClusters, minManagementClusters: minimum, failoverReserve} = scenario;
+  const hasLayout = layout !== "auto" || managementClusters !== "auto" || (typeof minimum === "number" && minimum > 1);
+  const keeps = (key: "managementTopology" | "hybridManagement") =>
+    scenario[key] === scenarioFields[key].default || !(key in design.changes);
+  return (
+    (!hasLayout || design.layout === current.layout) &&
+    (failoverReserve === "auto" || design.failoverReserve === current.failoverReserve) &&
+    keeps("managementTopology") &&
+    keeps("hybridManagement")
+  );
 }
 
 /**

@@ -30,7 +30,7 @@ function usesGitOps(scenario: Scenario, {catalog}: ScenarioFormContext): boolean
 
 const rules: readonly RelevanceRule[] = [
   createGrowthRule("compound", ["growthPercent", "machinesPercent"]),
-  createGrowthRule("target", ["to"]),
+  createGrowthRule("target", ["to", "targetDate"]),
   createGrowthRule("linear", ["clustersNumber", "machinesNumber"]),
   createGrowthRule("milestones", ["milestones"]),
   {keys: ["profileGrowth"], applies: ({classes}) => classes.length > 0, reason: "Applies only to cluster profiles."},

@@ -15,7 +15,7 @@ import {explainWhySettingHasNoEffect} from "./relevance.js";
 const mainBlocks: readonly (readonly FieldKey[])[] = [
   ["provider", "platform", "edition", "applicationsPerCluster", "hostedControlPlanes"],
   ["regions", "hybridManagement"],
-  ["mode", "growthPercent", "to", "clustersNumber", "milestones", "profileGrowth", "by", "horizon", "sizedFor"],
+  ["mode", "growthPercent", "to", "targetDate", "clustersNumber", "milestones", "profileGrowth", "horizon", "sizedFor"],
   ["basis", "survive", "headroomPercent", "managementTopology", "centraliseMetrics", "objectRetentionDays"],
   ["hosts", "bareMetal", "server", "commitment", "discountPercent", "currency"]
 ];
