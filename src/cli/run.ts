@@ -1,6 +1,7 @@
 // Dispatches a parsed command to its handler, and implements the plan, explain, compare and risk commands.
 
 import {comparePlansOnAllMetrics, type NamedPlanToCompare} from "../lib/analyses/compare/compare.js";
+import {explainDifferences} from "../lib/analyses/compare/reasons/reasons.js";
 import {explainPlanValueInAnyLayout} from "../lib/analyses/designs/candidates/explain.js";
 import {toPlanV2} from "../lib/analyses/explain/released-plan.js";
 import {buildExportedGrowthForecast} from "../lib/analyses/growth/exported-forecast.js";
@@ -187,7 +188,13 @@ async function runCompare(call: CliInvocation): Promise<PartialCommandResult> {
   if (command.format === "csv")
     return {output: `${formatPlanComparisonCsv(plans, catalog).trimEnd()}\n`, over: failure};
 
-  const scenarios = plans.map(({name, plan}) => ({name, scenario: getInputs(plan), cost: plan.cost?.month}));
+  const reasons = explainDifferences(plans);
+  const scenarios = plans.map(({name, plan}, index) => ({
+    name,
+    scenario: getInputs(plan),
+    cost: plan.cost?.month,
+    reasons: reasons[index]
+  }));
   return {
     output: formatJsonOutput({schema: "headroom.compare/1", scenarios, rows: comparePlansOnAllMetrics(plans)}),
     over: failure

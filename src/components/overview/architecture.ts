@@ -397,12 +397,12 @@ function renderStatusTag(state: "down" | "unmanaged"): HTMLElement {
 
 function describeBlastRadius(blastRadius: RegionBlastRadius | undefined): ElementChild {
   if (!blastRadius) return el("small", "", "Click a region to see its blast radius.");
-  const {region, down, unmanaged, share, losesGlobalTier} = blastRadius;
+  const {region, down, unmanaged, share, losesGlobalTier, losesMetricsHistory} = blastRadius;
   return [
     el("b", "", `If ${region} fails: `),
     `${formatCount(down, "clusters")} down`,
     unmanaged > 0 && `, ${formatNumber(unmanaged)} running but unmanaged`,
     ` (${formatPercent(share)} of the fleet).`,
-    losesGlobalTier && " The global tier is also down."
+    losesGlobalTier && ` The global tier is also down${losesMetricsHistory ? ", with all metrics history" : ""}.`
   ];
 }

@@ -92,7 +92,7 @@ export function renderOverviewKeyFigures(view: CurrentAndBaselinePlans): HTMLEle
 function describeMonthly({plan, catalog: {prices}, currency}: PlanRenderContext): string {
   const fees = (prices && estimateWorkloadControlPlaneFees(plan.scenario, prices)?.monthly) || 0;
   const excluded = fees + (plan.cost?.workloadLicenses?.month.plan ?? 0);
-  if (excluded) return `Excludes ${formatUsdInCurrency(excluded, currency)} in workload fees`;
+  if (excluded) return `Excludes ${formatUsdInCurrency(excluded, currency)} in workload ${fees ? "fees" : "licenses"}`;
   return getHostingPriceBookId(plan.scenario) === "onprem" ? describeOnPremisesCharges(plan) : "Cloud charges";
 }
 

@@ -10,6 +10,7 @@ import {
   nameComparedNonCashCost,
   planComparisonMetrics
 } from "../analyses/compare/compare.js";
+import {explainDifferences} from "../analyses/compare/reasons/reasons.js";
 import type {FailureScope} from "../analyses/failure/losses.js";
 import {buildCostSummaryRows, findExtraHostPurchase} from "../analyses/growth/money.js";
 import {
@@ -20,7 +21,13 @@ import {
   getDisplayCurrency
 } from "../common/text/currency.js";
 import {formatNumber, joinParagraphs, upperFirst} from "../common/text/format.js";
-import {formatTerminalTable, formatTitledSection, type TerminalTableRow, wrapText} from "../common/text/terminal.js";
+import {
+  formatBulletList,
+  formatTerminalTable,
+  formatTitledSection,
+  type TerminalTableRow,
+  wrapText
+} from "../common/text/terminal.js";
 import {getPlanHardwareTotals} from "../model/plan/plan.js";
 import {formatPlanHeadline} from "../notices/headline.js";
 import {describeWorkloadLicenses} from "../notices/workload-licenses.js";
@@ -63,19 +70,27 @@ export function formatPlanComparisonReport(compared: readonly NamedPlanToCompare
   const differenceHeadings = letters.slice(1).map((letter) => `${letter} vs. A`);
   const summaries = compared.map((scenario, index) => wrapText(summarize(scenario, currency), `${letters[index]}: `));
   const metrics = listMetrics(compared, currency);
+  const reasons = explainDifferences(compared).map((sentences, index) =>
+    formatTitledSection(`Why ${letters[index]} differs from A`, formatBulletList(sentences))
+  );
 
   const values = (metric: Metric) => valueCells(metric, currency);
   const differences = (metric: Metric) => differenceCells(metric, currency);
   if (compared.length <= MAX_SCENARIOS_IN_ONE_TABLE) {
     const cells = (metric: Metric) => [...values(metric), ...differences(metric)];
-    return joinParagraphs(...summaries, formatMetricsTable([...letters, ...differenceHeadings], metrics, cells));
+    return joinParagraphs(
+      ...summaries,
+      formatMetricsTable([...letters, ...differenceHeadings], metrics, cells),
+      ...reasons
+    );
   }
 
   const changed = metrics.filter((metric) => differences(metric).some(Boolean));
   return joinParagraphs(
     ...summaries,
     formatMetricsTable(letters, metrics, values),
-    formatTitledSection("Differences", formatMetricsTable(differenceHeadings, changed, differences))
+    formatTitledSection("Differences", formatMetricsTable(differenceHeadings, changed, differences)),
+    ...reasons
   );
 }
 

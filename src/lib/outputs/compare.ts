@@ -10,6 +10,7 @@ import {
   type PlanComparisonMetricKey,
   planComparisonMetrics
 } from "../analyses/compare/compare.js";
+import {explainDifferences} from "../analyses/compare/reasons/reasons.js";
 import {
   computeDepreciationInWholeUsd,
   type ForecastCostTotals,
@@ -135,7 +136,9 @@ export function formatPlanDiffPullRequestComment(compared: readonly NamedPlanToC
   const table = rows.length
     ? `${formatMarkdownRow(["", ...names])}\n${formatMarkdownRow(["---", ...names.map(() => "--:")])}\n${rows.map(formatMarkdownRow).join("\n")}`
     : formatMessage(catalog, "unchanged");
-  return `### Headroom\n\n${escapeMarkdown(sentence)}\n\n${table}\n`;
+  const reasons = (after && explainDifferences(compared)[1]) || [];
+  const list = reasons.map((reason) => `- ${escapeMarkdown(reason)}\n`).join("");
+  return `### Headroom\n\n${escapeMarkdown(sentence)}\n\n${table}\n${list && `\n${list}`}`;
 }
 
 function buildChangedTotalRows(compared: readonly NamedPlanToCompare[]): string[][] {

@@ -141,6 +141,8 @@ export interface RegionBlastRadius {
   /** The other regions whose workload clusters are managed from the failed region. */
   readonly dependentRegions: readonly string[];
   readonly losesGlobalTier: boolean;
+  /** Whether the region has the only bucket of centralized metrics. */
+  readonly losesMetricsHistory: boolean;
 }
 
 /** Returns the blast radius of a region failure, or `undefined` if the plan has no such region. */
@@ -161,6 +163,7 @@ export function findRegionBlastRadius(region: string, plan: Plan, catalog: Catal
     unmanaged: loss.unmanaged.clusters,
     share: loss.clusterShare,
     dependentRegions: [...new Set(dependent.map(({name}) => name))],
+    losesMetricsHistory: region === plan.scenario.regions[0]?.name && plan.bill.some(({objectTB}) => objectTB),
     losesGlobalTier:
       region === plan.scenario.regions[0]?.name && plan.bill.some((line) => line.region === GLOBAL_REGION)
   };

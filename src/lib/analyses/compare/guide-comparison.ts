@@ -201,7 +201,9 @@ function findMatchingChanges(
     rows.some((row) => row.tier === id && row.guide && !row.calculated)
   );
   const switches = missing.map((id) => getBomTierToggleState(id, calculated.plan, calculated.bom));
-  const changes = switches.flatMap(({changes, lockedBecause}) => (lockedBecause ? [] : Object.entries(changes)));
+  const changes = switches.flatMap(({changes, lockedBecause, requirement}) =>
+    lockedBecause || requirement ? [] : Object.entries(changes)
+  );
 
   const members = countEtcdMembers(guide);
   const canMatchMembers = members !== countEtcdMembers(calculated) && (members === 3 || members === 5);

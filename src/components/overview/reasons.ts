@@ -1,0 +1,44 @@
+// Renders the reasons for a what-if's largest hardware changes.
+
+import type {ChangeReason} from "../../lib/analyses/compare/reasons/reasons.js";
+import {dimElementWhenStale, el, type UpdatablePageSection} from "../dom.js";
+import {isCurrentScenario, isScenarioSettled, waitUntilScenarioSettles} from "../page-scenario.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
+
+interface ReasonsState {
+  readonly live: PlanRenderContext;
+  readonly baseline: PlanRenderContext;
+}
+
+/** Creates the list of reasons. It stays as it is, dimmed, until a slider is released, so the page below holds still. */
+export function createReasonsSection(): UpdatablePageSection<ReasonsState> {
+  const element = dimElementWhenStale(el("div", "reasons"));
+  let latest: ReasonsState | undefined;
+
+  async function show(state: ReasonsState): Promise<void> {
+    latest = state;
+    element.ariaBusy = "true";
+    if (!isScenarioSettled()) await waitUntilScenarioSettles(undefined);
+    await waitForSliderRelease();
+
+    const {live, baseline} = state;
+    const isOutdated = () => state !== latest || !isCurrentScenario(live.input) || live.isProvisional;
+    if (isOutdated()) return;
+
+    const reasons = live.input === baseline.input ? [] : await findReasons(state);
+    if (isOutdated()) return;
+    element.replaceChildren(...reasons.map(({change, cause}) => el("p", "", el("b", "", `${change}:`), ` ${cause}.`)));
+    element.ariaBusy = null;
+  }
+  return {element, show};
+}
+
+/** The code loads with the first what-if. If it cannot, the page does without reasons until the next one. */
+async function findReasons({live, baseline}: ReasonsState): Promise<ChangeReason[]> {
+  const module = await import("../../lib/analyses/compare/reasons/reasons.js").catch(() => undefined);
+  return module?.explainChanges(baseline.plan, live.plan) ?? [];
+}
+
+async function waitForSliderRelease(): Promise<void> {
+  while (document.querySelector("input[type=range]:active")) await new Promise((resolve) => setTimeout(resolve, 100));
+}

@@ -1,0 +1,101 @@
+// Says why a what-if changed the hardware. A reason is given only if the smaller design fails under the larger load, or
+// a named load moved and nothing else did. Otherwise, there is none.
+
+import {groups, sort} from "d3-array";
+import {evaluateAsNumbers} from "../../../common/engine/value.js";
+import {formatList} from "../../../common/text/format.js";
+import {findChangedSettings} from "../../../inputs/scenario/describe-changes.js";
+import type {Scenario} from "../../../inputs/scenario/fields.js";
+import {type BomTier, bomTiers} from "../../../inputs/tiers/registry.js";
+import {getInputs} from "../../../model/plan/bom-plan.js";
+import {hasOwnedPools} from "../../../model/plan/existing-design.js";
+import {getPlanOrigin, type Plan} from "../../../model/plan/plan.js";
+import {buildBom} from "../../bom/bom.js";
+import {type BomTotals, sumBomLines} from "../../bom/groups.js";
+import {explainClusterCount} from "./count.js";
+import {explainMetrics, explainRetention} from "./metrics.js";
+import {explainPools} from "./pools.js";
+import {explainServers} from "./servers.js";
+import {type ChangeReason, type Finding, mapPair, type Pair, type WhatIf} from "./what-if.js";
+
+export type {ChangeReason};
+
+const MAX_REASONS = 3;
+
+/** A tier that changes by less than this fraction of the largest change is not worth a line. */
+const MIN_SHARE_OF_LARGEST = 0.1;
+
+/** Gives up to three reasons for the largest hardware differences between two BOMs, as `planBom()` returns them. */
+export function explainChanges(before: Plan, after: Plan): ChangeReason[] {
+  const plans: Pair<Plan> = [before, after];
+  if (plans.some((planned) => isFixed(planned.scenario) || hasOwnedPools(planned))) return [];
+
+  const changed = findChangedSettings(getInputs(before), getInputs(after), getPlanOrigin(after).catalog);
+  if (!changed.length) return [];
+
+  const whatIf: WhatIf = {plans, changed};
+  const boms = mapPair(plans, (planned) => buildBom(planned).lines);
+  const sumTier = (id: string) => mapPair(boms, (lines) => sumBomLines(lines.filter(({tier}) => tier === id)));
+
+  return evaluateAsNumbers(() => {
+    const tiers = listLargestChanges(bomTiers.map((tier) => ({tier, totals: sumTier(tier.id)})));
+    const reasons = [
+      explainClusterCount(whatIf),
+      explainRetention(sumTier("object-storage"), whatIf),
+      explainServers(whatIf),
+      ...tiers.map(({tier, totals}) => explainTier(tier, totals, whatIf))
+    ].filter((reason) => reason !== undefined);
+
+    return groups(reasons, ({cause}) => cause)
+      .slice(0, MAX_REASONS)
+      .map(([cause, same]) => ({change: joinChanges(same), cause}));
+  });
+}
+
+/** Returns the sentences that say why each plan differs from the first, which itself has none. */
+export function explainDifferences(compared: readonly {readonly plan: Plan}[]): string[][] {
+  const [first] = compared;
+  return compared.map(({plan}) =>
+    first ? explainChanges(first.plan, plan).map(({change, cause}) => `${change}: ${cause}.`) : []
+  );
+}
+
+/** The guide's tables, and hardware that the user chose or has, do not follow the load. */
+const isFixed = ({basis, pools, lockHardware, approved, owned}: Scenario): boolean =>
+  basis !== "demand" || pools.length > 0 || lockHardware || Boolean(approved || owned);
+
+interface TierChange {
+  readonly tier: BomTier;
+  readonly totals: Pair<BomTotals>;
+}
+
+/** Lists the tiers whose hardware changes most, by cost. */
+function listLargestChanges(tiers: readonly TierChange[]): TierChange[] {
+  const keys = ["vms", "vcpu", "memoryGiB", "diskGiB", "objectTB"] as const;
+  const weigh = ({totals: [a, b]}: TierChange) => Math.abs(b.amortized - a.amortized);
+  const changed = sort(
+    tiers.filter(({totals: [a, b]}) => keys.some((key) => a[key] !== b[key])),
+    (change) => -weigh(change)
+  );
+  const largest = changed[0] ? weigh(changed[0]) : 0;
+  return changed.slice(0, MAX_REASONS).filter((change) => weigh(change) >= MIN_SHARE_OF_LARGEST * largest);
+}
+
+function explainTier(tier: BomTier, totals: Pair<BomTotals>, whatIf: WhatIf): Finding | undefined {
+  // The what-if already names a tier that is turned on or off.
+  if (totals.some(({vms, objectTB}) => !vms && !objectTB)) return undefined;
+  if (tier.scope === "cluster") return explainPools(tier, totals, whatIf);
+  return tier.id === "thanos" || tier.id === "object-storage" ? explainMetrics(tier, totals, whatIf) : undefined;
+}
+
+/** Joins the clauses of changes that have one cause. */
+function joinChanges(findings: readonly Finding[]): string {
+  const clauses = groups(findings, (finding) => ("need" in finding ? finding.need : finding.change)).map(
+    ([text, same]) => {
+      const tiers = same.flatMap((finding) => ("tier" in finding ? finding.tier : []));
+      const isPlural = tiers.length > 1 || tiers.some((name) => name !== "Thanos" && name.endsWith("s"));
+      return tiers.length ? `${formatList(tiers)} ${isPlural ? "need" : "needs"} ${text}` : text;
+    }
+  );
+  return clauses.length === 2 ? clauses.join(", and ") : formatList(clauses);
+}

@@ -1,0 +1,71 @@
+// Explains a change in the new servers, by placing each plan's nodes on the other plan's servers.
+
+import {greatest} from "d3-array";
+import {formatCount, formatNumber} from "../../../common/text/format.js";
+import {listShortages} from "../../../model/plan/periods.js";
+import {getPurchasedServerCount, getServerModel, type Plan} from "../../../model/plan/plan.js";
+import {type ChangeReason, mapPair, type WhatIf} from "./what-if.js";
+
+const units = {vcpu: "vCPU", memoryGiB: "GiB of memory", storageGB: "GB of disk"} as const;
+
+/** The settings with which the user chooses the servers, or what they can hold. */
+const serverSettings = [
+  "server",
+  "serverSize",
+  "serverCount",
+  "bareMetal",
+  "prices",
+  "ownBook",
+  "ownHosts",
+  "overrides"
+];
+
+export function explainServers({plans, changed}: WhatIf): ChangeReason | undefined {
+  const [before, after] = plans;
+  const [oldCount = 0, count = 0] = mapPair(plans, ({provisioned}) => getPurchasedServerCount(provisioned)?.plan);
+  const [oldRegions, regions] = mapPair(plans, ({design}) => design.hosts.map(({region}) => region).join());
+  const [oldSize, size] = mapPair(plans, describeServer);
+  if (!oldCount || !count || !oldSize || !size || oldRegions !== regions) return undefined;
+  if ((oldCount === count && oldSize === size) || changed.some((key) => serverSettings.includes(key))) return undefined;
+
+  // If each plan's servers lack something for the other's nodes, neither is the larger one.
+  const outgrown = findShortage(after, before);
+  const relieved = findShortage(before, after);
+  const shortage = outgrown ?? relieved;
+  if (!shortage || (outgrown && relieved)) return undefined;
+  // The sentence cannot show that two models differ in their disks.
+  const isSameModel = getServerModel(before) === getServerModel(after);
+  if (!isSameModel && (oldSize === size || shortage.unit === units.storageGB)) return undefined;
+  if (oldSize === size && count > oldCount !== Boolean(outgrown)) return undefined;
+
+  const {place, used, capacity, unit} = shortage;
+  return {
+    change:
+      oldSize === size
+        ? formatCount(Math.abs(count - oldCount), `${outgrown ? "more" : "fewer"} servers`)
+        : `${outgrown ? "More" : "Less"} server capacity (${count} × ${size}, instead of ${oldCount} × ${oldSize})`,
+    cause: outgrown
+      ? `the nodes${place} need ${used} ${unit}, and the baseline's servers have ${capacity} usable`
+      : `the nodes${place} now fit in ${capacity} ${unit}, and the baseline's needed ${used}`
+  };
+}
+
+/** Returns a size such as "32 cores and 256 GiB", or "" if the plan buys several sizes. */
+function describeServer({cost}: Plan): string {
+  const sizes = new Set(cost?.hosts.map(({cores, memoryGiB}) => `${cores} cores and ${formatNumber(memoryGiB)} GiB`));
+  return sizes.size === 1 ? [...sizes].join() : "";
+}
+
+/** Returns what the servers of one plan lack most for the nodes of another. */
+function findShortage(load: Plan, {design: {hosts}}: Plan) {
+  const shortages = listShortages(load, hosts).flatMap(({resource, ...usage}) =>
+    (resource === "vcpu" || resource === "memoryGiB" || resource === "storageGB") && usage.used > usage.capacity
+      ? {...usage, unit: units[resource]}
+      : []
+  );
+  const worst = greatest(shortages, ({used, capacity}) => used / capacity);
+  if (!worst) return undefined;
+
+  const [used, capacity] = [Math.ceil(worst.used), Math.floor(worst.capacity)].map((amount) => formatNumber(amount));
+  return {place: hosts.length > 1 ? ` in ${worst.region}` : "", used, capacity, unit: worst.unit};
+}
