@@ -27,7 +27,7 @@ describe("the Layouts page", () => {
   test("follows the slider without a worker, and dims the TCO until it is current", async () => {
     const {page} = await visit(`pages/layouts?${twoRegions}`, {folded: true});
     await waitForCurrentResults(page);
-    const row = page.locator("[data-layout=failover]");
+    const row = page.locator("[data-option=failover]");
     const readMonthly = () => row.locator("[data-label='Monthly']").textContent();
     const before = await readMonthly();
 
@@ -66,7 +66,7 @@ describe("the Layouts page", () => {
     await expect.poll(() => readHeadline(page)).toMatch(/This plan has 2 management clusters/);
 
     await openPage("Decision memo");
-    await page.locator(".layouts .chosen[data-layout=spread]").waitFor({timeout: 60_000});
+    await page.locator(".layouts .chosen[data-option=spread]").waitFor({timeout: 60_000});
     await page.getByRole("textbox", {name: "Rationale"}).fill("Smaller blast radius");
     await page.keyboard.press("Tab");
 

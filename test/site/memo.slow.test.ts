@@ -69,13 +69,13 @@ describe("the layouts", () => {
     expect(await page.locator("#excluded").textContent()).toContain("$13,140/month");
     const readTcos = async () => (await page.locator(".layouts [data-label$=TCO] b").allTextContents()).slice(0, 3);
     const tcos = await readTcos();
-    const added = await page.locator("[data-layout=failover] [data-label$=TCO] small").textContent();
+    const added = await page.locator("[data-option=failover] [data-label$=TCO] small").textContent();
     expect(await page.locator(".memo-summary").textContent()).toContain(`${added} in 3-year TCO`);
     for (const file of ["Memo (CSV)", "Detailed comparison (CSV)"])
       expect(await downloadText(page, file)).toContain("Regional with failover");
 
     await page.getByRole("button", {name: "Add failover"}).click();
-    await page.locator(".chosen[data-layout=failover]").waitFor(slow);
+    await page.locator(".chosen[data-option=failover]").waitFor(slow);
     await waitUntilStable(page);
     await page.reload();
     await waitUntilStable(page);

@@ -1,13 +1,13 @@
 // Asks the workers for the cost of the same fleet under other terms: list prices, commitments and other providers.
 
-import {type HostingChoice, listHostingChoices} from "../../lib/analyses/designs/candidates/providers.js";
+import {listHostingChoices} from "../../lib/analyses/designs/candidates/providers.js";
 import type {CostForecast} from "../../lib/analyses/growth/annual-cost.js";
-import type {HostingCost} from "../../lib/analyses/queries/hosting-cost.js";
 import {priceBookIds} from "../../lib/inputs/catalog/price-books.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {type CommitmentTerm, commitmentTerms} from "../../lib/inputs/catalog/vocabulary.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
+import type {HostingOption} from "../../lib/outputs/hosting.js";
 import {isCurrentScenario} from "../page-scenario.js";
 import {fetchPriceBook, loadCatalogWithPrices} from "../state/prices.js";
 import {ask} from "../workers/ask.js";
@@ -55,16 +55,11 @@ export async function forecastCostPerCommitmentTerm(
   return (await Promise.all(options)).flat();
 }
 
-/** One row of the provider comparison. */
-export interface ProviderCostForecast extends HostingChoice, HostingCost {
-  readonly isCurrent: boolean;
-}
-
 /**
  * Forecasts the management plane's cost in each place where it could run. Returns an empty list if `input` is no longer
  * the page's current scenario.
  */
-export async function forecastCostPerProvider(tables: Catalog, input: ScenarioInput): Promise<ProviderCostForecast[]> {
+export async function forecastCostPerProvider(tables: Catalog, input: ScenarioInput): Promise<HostingOption[]> {
   const {prices} = await loadCatalogWithPrices(tables, input);
   const books = await Promise.all(priceBookIds.map((id) => (id === prices?.id ? prices : fetchPriceBook(id))));
   if (!isCurrentScenario(input)) return [];

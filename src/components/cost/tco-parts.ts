@@ -1,10 +1,10 @@
-// Defines the names and colors of the TCO components, which the Cost page's tables and charts share.
+// Defines the names and colors of the TCO components.
 
 import type {TcoComponentId} from "../../lib/analyses/growth/annual-cost.js";
 import {tcoComponentLabels} from "../../lib/analyses/growth/annual-cost.js";
 import {el} from "../dom.js";
 
-export const tcoComponentColors: Readonly<Record<TcoComponentId, string>> = {
+const tcoComponentColors: Readonly<Record<TcoComponentId, string>> = {
   upfront: "var(--tier-fleet)",
   later: "var(--tier-observability)",
   recurring: "var(--accent)",

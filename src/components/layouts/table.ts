@@ -9,13 +9,12 @@ import {memoize} from "../../lib/common/engine/memoize.js";
 import {convertDollarAmountsInText, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
-import {formatTcoChange, hasPrice, listLabels, listUsedParts} from "../../lib/outputs/layouts.js";
+import {formatTcoChange, hasPrice, listLabels} from "../../lib/outputs/layouts.js";
 import {createApplyButton} from "../designs/apply-button.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
-import {renderInlineStackedBar} from "../meter.js";
 import {type BackgroundCalculationResult, dimUntilServerIsChosen, type PlanRenderContext} from "../state/live-plan.js";
 import {getTodayIsoDate} from "../state/today.js";
-import {makeFocusableWhenScrollable} from "../table.js";
+import {renderTcoBar, renderTcoTable, type TcoTableRow} from "../tco-table.js";
 
 export type ComparisonResult = BackgroundCalculationResult<LayoutComparison> | undefined;
 
@@ -46,31 +45,21 @@ export function renderLayoutTable(live: PlanRenderContext, result: ComparisonRes
   const usable = priced.filter(hasPrice);
   const highest = max(usable, ({offer}) => offer.design.tco) || 1;
   const currentTco = priced.find((row) => row.isCurrent)?.offer.design.tco ?? 0;
-  const parts = listUsedParts(usable);
 
-  const renderBar = ({offer: {design}}: PricedLayout) => {
-    const amounts = parts.map(({id, name}) => ({name, usd: design.tcoParts[id] ?? 0, color: `var(--tier-${id})`}));
-    const title = amounts.flatMap(({name, usd}) => (usd ? `${name}: ${formatUsd(usd)}` : [])).join("\n");
-    return el(
-      "div",
-      {role: "img", title},
-      renderInlineStackedBar(amounts.map(({usd, color}) => ({share: usd / highest, color})))
-    );
-  };
   const renderTco = ({offer: {design}}: PricedLayout) => [
     el("b", "", formatUsd(design.tco)),
     el("small", {title: "Compared with this plan"}, formatTcoChange(design.tco, currentTco, currency)),
     design.upfront > 0 && el("small", "", `${formatUsd(design.upfront)} upfront`)
   ];
 
-  const headings = [`${tco} by tier`, "Monthly", tco, "If a management cluster fails", "If a region fails"];
-  const renderRow = (layout: Layout) => {
+  const headings = ["Layout", `${tco} by tier`, "Monthly", tco, "If a management cluster fails", "If a region fails"];
+  const renderRow = (layout: Layout): TcoTableRow => {
     const row = priced.find(({id}) => id === layout.id);
     const later = (render: (row: PricedLayout) => ElementChild, blank = "") =>
       dimElementWhenStale(el("div", "", row ? render(row) : blank), isCurrent);
     const cells = [
       later((row) => [
-        hasPrice(row) && renderBar(row),
+        hasPrice(row) && renderTcoBar(row.offer.design.tcoParts, highest, currency),
         row.verdict && el("small", "warning", convertDollarAmountsInText(row.verdict, currency))
       ]),
       dimUntilServerIsChosen(el("span", "", formatUsd(layout.monthly)), live),
@@ -88,32 +77,16 @@ export function renderLayoutTable(live: PlanRenderContext, result: ComparisonRes
       later(({offer}) => el("small", "", offer.design.details))
     );
 
-    return el(
-      "tr",
-      {class: layout.isCurrent && "chosen", "data-layout": layout.id},
-      el("th", {scope: "row"}, el("div", "", renderIcon(layout), name)),
-      cells.map((cell, index) => el("td", {"data-label": headings[index]}, cell)),
-      el(
-        "td",
-        "",
-        (!row || !isCurrent || hasPrice(row)) &&
-          renderSelection(layout, isCurrent && Boolean(row?.isRecommended), input)
-      )
-    );
+    const action =
+      (!row || !isCurrent || hasPrice(row)) && createUseButton(layout, isCurrent && Boolean(row?.isRecommended), input);
+    return {id: layout.id, isCurrent: layout.isCurrent, label: [renderIcon(layout), name], cells, action};
   };
 
-  const head = ["Layout", ...headings, el("span", "visually-hidden", "Selection")].map((text) =>
-    el("th", {scope: "col"}, text)
-  );
-  const table = el("table", "", el("thead", "", el("tr", "", head)), el("tbody", "", layouts.map(renderRow)));
-  const legend = parts.map(({id, name}) => el("span", "", el("i", {style: `background: var(--tier-${id})`}), name));
+  const bars = usable.map(({offer}) => offer.design.tcoParts);
   return el(
     "div",
     "",
-    makeFocusableWhenScrollable(
-      el("div", {class: "table layouts", role: "region", "aria-label": "Layout comparison"}, table)
-    ),
-    el("p", "legend", legend),
+    renderTcoTable({name: "Layout comparison", className: "layouts", headings, rows: layouts.map(renderRow), bars}),
     dimElementWhenStale(
       el("p", "footnote", result?.value.scope, !result?.value.advice && " Searching for the best design…"),
       isCurrent && Boolean(result.value.advice)
@@ -136,13 +109,11 @@ function renderIcon({regions}: Layout): HTMLElement {
   return el("span", {class: "picture", "aria-hidden": "true"}, regions.slice(0, ICON_LIMITS.regions).map(region));
 }
 
-function renderSelection(
-  {isCurrent, name, description, changes}: Layout,
+function createUseButton(
+  {name, description, changes}: Layout,
   isRecommended: boolean,
   input: ScenarioInput
 ): HTMLElement {
-  if (isCurrent) return el("span", "tag", "This plan");
-
   const button = createApplyButton("Use", name, changes, input, isRecommended ? "primary" : "");
   return Object.assign(button, {ariaLabel: `Use ${name}: ${description}`});
 }

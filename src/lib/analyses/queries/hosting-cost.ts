@@ -2,18 +2,25 @@
 
 import {assessForecast, type DesignAssessment} from "../designs/assessment/assess.js";
 import {type CostForecast, forecastAnnualCosts} from "../growth/annual-cost.js";
+import {groupByYear} from "../growth/fiscal-year.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 
-/** The assessment of a scenario, with its TCO broken down for the chart. */
+/** The assessment of a scenario, with its TCO broken down by fiscal year. */
 export interface HostingCost extends CostForecast {
   readonly design: DesignAssessment;
   /** The number of items that have no price, and so are missing from the totals. */
   readonly unpriced: number;
+  /** The fiscal year of each entry in `years`, such as "FY2028", even if the forecast covers only part of it. */
+  readonly fiscalYears: readonly string[];
+  /** The IDs in not-included.csv of the costs that the TCO omits. */
+  readonly excluded: readonly string[];
 }
 
 /** Returns `undefined` without prices. */
 export function computeHostingCost(forecast: GrowthForecast): HostingCost | undefined {
   const costs = forecastAnnualCosts(forecast);
   const unpriced = Math.max(...forecast.periods.map(({plan}) => plan.cost?.unpriced.length ?? 0));
-  return costs && {...costs, design: assessForecast(forecast), unpriced};
+  const fiscalYears = groupByYear(forecast.months, forecast.growth.scenario).map(([year]) => year);
+  const excluded = forecast.plan.cost?.notIncluded.flatMap(({id, month}) => (month === null ? id : [])) ?? [];
+  return costs && {...costs, design: assessForecast(forecast), unpriced, fiscalYears, excluded};
 }

@@ -238,6 +238,7 @@ export type MessageId =
   | "headline/over"
   | "hosting/hub"
   | "hosting/moves-all"
+  | "hosting/moves-hosts"
   | "hosting/moves-hub"
   | "hosting/moves-per-provider"
   | "hosting/moves-region"

@@ -72,19 +72,27 @@ export function listHostingChoices(
   });
 }
 
-/** Lists a fleet that has one price book under each price book. */
-function listPriceBooks(scenario: Scenario, books: readonly PriceBook[], catalog: Catalog): Place[] {
-  return books.map((book) => {
-    const name = upperFirst(priceBookLabels[book.id]);
-    if (book.id === scenario.priceBook) return {name, book: book.id, moves: "", changes: {}};
+const hostNames = {existing: "Existing hosts", new: "New servers"} as const;
 
+/** Lists a fleet that has one price book on existing hosts, on new servers and on each cloud. */
+function listPriceBooks(scenario: Scenario, books: readonly PriceBook[], catalog: Catalog): Place[] {
+  return books.flatMap((book) => {
     const regions = scenario.regions.map((region) => withNearestPriceRegion(region, book, books));
-    const changes = {
+    const move = book.id !== scenario.priceBook && {
       priceBook: book.id,
       ...(scenario.ownBook && {ownBook: ""}),
       ...(regions.some((region, index) => region !== scenario.regions[index]) && {regions})
     };
-    return {name, book: book.id, moves: formatMessage(catalog, "hosting/moves-all", describeBook(book.id)), changes};
+    const toPlace = (name: string, changes: ScenarioInput): Place => {
+      const id = move ? "hosting/moves-all" : "hosting/moves-hosts";
+      const moves = Object.keys(changes).length ? formatMessage(catalog, id, move ? describeBook(book.id) : {}) : "";
+      return {name, book: book.id, moves, changes};
+    };
+
+    if (book.id !== "onprem") return toPlace(upperFirst(priceBookLabels[book.id]), {...move});
+    return (["existing", "new"] as const).map((hosts) =>
+      toPlace(hostNames[hosts], {...move, ...(hosts !== scenario.hosts && {hosts})})
+    );
   });
 }
 

@@ -1,0 +1,232 @@
+// Formats the comparison of servers and clouds for the page, for spreadsheets and for slides.
+
+import {least, sort, sum} from "d3-array";
+import {type CostParts, costParts} from "../analyses/designs/assessment/tco-parts.js";
+import type {HostingChoice} from "../analyses/designs/candidates/providers.js";
+import {roundAnnualCosts} from "../analyses/growth/annual-cost.js";
+import {abbreviateNonCashCost} from "../analyses/growth/money.js";
+import type {HostingCost} from "../analyses/queries/hosting-cost.js";
+import {
+  type Currency,
+  convertDollarAmountsInText,
+  formatCurrencyAmount,
+  formatUsdInCurrency
+} from "../common/text/currency.js";
+import {
+  BYTE_ORDER_MARK,
+  formatCount,
+  formatCsvLine,
+  formatList,
+  formatNumber,
+  lowerFirst,
+  upperFirst
+} from "../common/text/format.js";
+import {cloudCommitmentTermLabels, getProviderPriceBookId} from "../inputs/catalog/price-books.js";
+import {getProviderMetadata} from "../inputs/catalog/vocabulary.js";
+import type {Scenario} from "../inputs/scenario/fields.js";
+import {isHybridFleet, listFleetPriceBookIds} from "../inputs/scenario/region-providers.js";
+import {formatTcoLabel, roundPreservingTotal} from "../model/cost/cost.js";
+
+/** A place for the management plane, with its forecast. */
+export interface HostingOption extends HostingChoice, HostingCost {
+  readonly isCurrent: boolean;
+}
+
+/** A row of the table. Its amounts are whole units of the display currency, and `cash` and `rest` add up to `tco`. */
+export interface HostingRow {
+  readonly option: HostingOption;
+  /** The name with any commitment, such as "AWS (3-year commitment)". It is unique. */
+  readonly title: string;
+  readonly terms: string;
+  /** Why the option does not work or misses a requirement, or "". */
+  readonly problem: string;
+  /** The payments in each of the table's years. */
+  readonly cash: readonly number[];
+  /** The part of the TCO that is not paid within those years. */
+  readonly rest: number;
+  /** What `rest` is, such as "Depreciation", or "" if it is 0. */
+  readonly restLabel: string;
+  readonly tco: number;
+  readonly tcoParts: CostParts;
+}
+
+export interface HostingTable {
+  readonly scenario: Scenario;
+  readonly currency: Currency;
+  readonly months: number;
+  readonly years: readonly string[];
+  readonly rows: readonly HostingRow[];
+}
+
+export const REST_HEADING = "Not paid in these years";
+
+/** Lists the user's own providers first, and then the others by TCO. An option that does not work comes last. */
+export function buildHostingTable(
+  options: readonly HostingOption[],
+  scenario: Scenario,
+  currency: Currency
+): HostingTable {
+  const own = [undefined, "onprem", ...listFleetPriceBookIds(scenario)];
+  const sorted = sort(
+    options,
+    ({book}) => Number(!own.includes(book)),
+    ({design}) => Number(Boolean(design.fault)),
+    ({design}) => design.tco
+  );
+
+  // A forecast that waits for its servers starts later, so the options can cover different parts of a year.
+  const fiscalYears = sort(new Set(options.flatMap((option) => option.fiscalYears)));
+  const years = fiscalYears.map((year) => {
+    const names = new Set(options.flatMap((option) => option.years[option.fiscalYears.indexOf(year)]?.name ?? []));
+    return names.size === 1 ? [...names].join() : year;
+  });
+
+  const months = options.find(({isCurrent}) => isCurrent)?.money.months ?? 0;
+  const rows = sorted.map((option): HostingRow => {
+    const {name, book, commitment, design, money, moves, unpriced} = option;
+    const {upfront, later, recurring, depreciation, owed, tco} = roundAnnualCosts(option, currency);
+    const term = commitment && cloudCommitmentTermLabels[commitment];
+    const terms = [
+      term,
+      book === "onprem" && design.hardware,
+      money.months !== months && formatTcoLabel(money.months),
+      unpriced > 0 && `${formatCount(unpriced, "items")} not priced`
+    ];
+    const restLabels = [depreciation.total && abbreviateNonCashCost(money), owed.total && "commitments due later"];
+    return {
+      option,
+      title: term ? `${name} (${term})` : name,
+      terms: [upperFirst(terms.filter(Boolean).join(", ")), isHybridFleet(scenario) && moves]
+        .filter(Boolean)
+        .join(". "),
+      problem: convertDollarAmountsInText(
+        design.fault || design.misses.map(({summary}) => summary).join(". "),
+        currency
+      ),
+      cash: fiscalYears.map((year) =>
+        sum([upfront, later, recurring], (part) => part.years[option.fiscalYears.indexOf(year)])
+      ),
+      rest: depreciation.total + owed.total,
+      restLabel: upperFirst(formatList(restLabels.flatMap((label) => label || []))),
+      tco: tco.total,
+      tcoParts: design.tcoParts
+    };
+  });
+  return {scenario, currency, months, years, rows};
+}
+
+const isOnPremises = ({option}: HostingRow): boolean => option.book === "onprem";
+
+/** An option that does not work, or that lacks a price, only looks cheap. */
+const listComparable = ({rows, months}: HostingTable): HostingRow[] =>
+  rows.filter(({option: {design, money, unpriced}}) => !design.fault && !unpriced && money.months === months);
+
+/** Returns the rows that are always shown: every row of the user's own providers, and each large cloud's cheapest. */
+export function listMainRows({rows, scenario}: HostingTable): HostingRow[] {
+  const own = [undefined, "onprem", ...listFleetPriceBookIds(scenario)];
+  return rows.filter(
+    (row) =>
+      own.includes(row.option.book) ||
+      (row.option.isLeading && row === rows.find(({option}) => option.book === row.option.book))
+  );
+}
+
+/** Returns the rows to compare at first: this plan, servers, and the cheapest of the fleet's clouds or else of all. */
+export function listDefaultRows(table: HostingTable): HostingRow[] {
+  const comparable = listComparable({...table, rows: listMainRows(table)});
+  const own = listFleetPriceBookIds(table.scenario);
+  const clouds = comparable.filter((row) => row.option.book && !isOnPremises(row));
+  const ownClouds = clouds.filter(({option}) => own.some((id) => id === option.book));
+  const cloud = least(ownClouds.length ? ownClouds : clouds, ({tco}) => tco);
+
+  // A fleet in a cloud has no hosts to reuse.
+  const onPremises = comparable.filter(isOnPremises);
+  const servers =
+    onPremises.find(({option}) => option.isCurrent) ?? onPremises.find(({option}) => option.money.servers);
+  return table.rows.filter((row) => row.option.isCurrent || row === cloud || row === (servers ?? onPremises[0]));
+}
+
+/** Compares the cheapest row with the cheapest on the other side of "servers or cloud", or else with the runner-up. */
+export function describeHostingVerdict(table: HostingTable): string {
+  const {months, currency} = table;
+  const [best, ...others] = sort(listComparable(table), ({tco}) => tco);
+  const rival = best && (others.find((row) => isOnPremises(row) !== isOnPremises(best)) ?? others[0]);
+  if (!best || !rival) return `${formatTcoLabel(months)} of the management plane`;
+
+  const isPlural = isOnPremises(best) && !isHybridFleet(table.scenario);
+  const amount =
+    rival.tco === best.tco ? "the same as" : `${formatCurrencyAmount(rival.tco - best.tco, currency)} less than`;
+  const other = isOnPremises(rival) || isHybridFleet(table.scenario) ? lowerFirst(rival.title) : rival.title;
+  const period = months % 12 ? formatCount(months, "months") : formatCount(months / 12, "years");
+  return `${best.title} ${isPlural ? "cost" : "costs"} ${amount} ${other} over ${period}`;
+}
+
+/** The excluded costs that can differ between servers and a cloud, by their ID in not-included.csv. */
+const exclusionNames = {
+  licences: "licenses",
+  hypervisor: "the hypervisor",
+  network: "switches and cables",
+  racks: "racks",
+  installation: "installation and migration",
+  staff: "staff"
+};
+
+/** Says what the rows assume and leave out, in full sentences. */
+export function listHostingNotes({rows, scenario, currency}: HostingTable): string[] {
+  const options = rows.map(({option}) => option);
+  const isHybrid = isHybridFleet(scenario);
+  const needsLink = !isHybrid && options.some(({book}) => book !== getProviderPriceBookId(scenario.provider));
+  const exclusions = [
+    ...Object.entries(exclusionNames).flatMap(([id, name]) =>
+      options.some(({excluded}) => excluded.includes(id)) ? name : []
+    ),
+    ...(needsLink ? ["the link to the cloud"] : [])
+  ];
+
+  const residuals = rows.map(({title, option: {book, residualValue}}) => {
+    const amount = formatUsdInCurrency(residualValue, currency);
+    const use = book === "onprem" ? "is undepreciated at the end" : "pays for usage after the planning horizon";
+    return residualValue > 1 && `${title}: ${amount} of the TCO ${use}.`;
+  });
+  return [
+    !isHybrid && `Workload clusters stay on ${getProviderMetadata(scenario.provider).name}, and are not priced.`,
+    exclusions.length > 0 && `Also excluded: ${exclusions.join("; ")}.`,
+    scenario.discountPercent > 0 && `Your ${formatNumber(scenario.discountPercent)}% discount applies to every cloud.`,
+    ...residuals
+  ].flatMap((note) => note || []);
+}
+
+/** Returns the headings of the amounts: the cash of each year, the rest if a row has any, and the TCO. */
+export function listAmountHeadings({years, rows, months}: HostingTable): string[] {
+  const rest = rows.some((row) => row.rest) ? [REST_HEADING] : [];
+  return [...years.map((year) => `Cash, ${year}`), ...rest, formatTcoLabel(months)];
+}
+
+/** Formats one line per row. Both its tiers and its years with the rest add up to its TCO. */
+export function formatHostingCsv(table: HostingTable): string {
+  const {rows, years, months, currency} = table;
+  const parts = costParts.filter(({id}) => rows.some(({tcoParts}) => tcoParts[id]));
+  const amountNames = [
+    ...years.map((year) => `Cash: ${year}`),
+    REST_HEADING,
+    formatTcoLabel(months),
+    ...parts.map(({name}) => `TCO: ${name}`)
+  ];
+  const header = ["Runs on", "Terms", "Labels", ...amountNames.map((name) => `${name} (${currency.code})`), "Notes"];
+
+  const lines = rows.map((row) => {
+    const {option, terms, problem, cash, rest, restLabel, tco, tcoParts} = row;
+    const byTier = roundPreservingTotal(
+      parts.map(({id}) => (tcoParts[id] ?? 0) * currency.rate),
+      tco
+    );
+    const notes = [
+      problem && `${problem}.`,
+      restLabel && `${REST_HEADING}: ${lowerFirst(restLabel)}.`,
+      ...listHostingNotes({...table, rows: [row]})
+    ];
+    const label = option.isCurrent ? "This plan" : "";
+    return [option.name, terms, label, ...cash, rest, tco, ...byTier, notes.filter(Boolean).join(" ")];
+  });
+  return BYTE_ORDER_MARK + [header, ...lines].map(formatCsvLine).join("");
+}

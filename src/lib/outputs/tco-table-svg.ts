@@ -1,0 +1,139 @@
+// Draws a table of TCO bars as a standalone SVG for a slide, with fixed light colors and no stylesheet.
+
+import {max} from "d3-array";
+import {type CostParts, costParts} from "../analyses/designs/assessment/tco-parts.js";
+import {escapeXml} from "./architecture-svg.js";
+
+export const colors = {
+  ink: "#1b1e23",
+  soft: "#5d6470",
+  line: "#d5d4cf",
+  chosen: "#eef1fd",
+  good: "#1a7236",
+  bad: "#b23c0a"
+};
+
+export const WIDTH = 1_280;
+const MARGIN = 32;
+export const PADDING = 12;
+const BAR_HEIGHT = 24;
+const SMALL = 13;
+const LINE_SPACING = 1.35;
+/** A generous average width of a character, as a fraction of the font size. SVG text does not wrap by itself. */
+const CHARACTER_WIDTH = 0.56;
+
+export interface Column {
+  readonly x: number;
+  readonly width: number;
+  readonly isNumeric?: boolean;
+}
+
+interface Text {
+  readonly text: string;
+  readonly size?: number;
+  readonly color?: string;
+  readonly isBold?: boolean;
+}
+
+/** A piece of markup, and the y coordinate of its lower edge. */
+export interface Block {
+  readonly markup: string;
+  readonly bottom: number;
+}
+
+export const small = (text: string, color = colors.soft): Text => ({text, size: SMALL, color});
+
+export interface TcoTableSlide {
+  readonly headline: string;
+  readonly scope: string;
+  readonly width?: number;
+  readonly headings: readonly (readonly [text: string, column: Column])[];
+  /** `draw` returns the cells of a row whose text starts at `top`. */
+  readonly rows: readonly {readonly isCurrent: boolean; readonly draw: (top: number) => Block[]}[];
+  readonly legend: typeof costParts;
+  readonly notes?: readonly string[];
+}
+
+export function renderTcoTableSvg(slide: TcoTableSlide): string {
+  const {headline, scope, width = WIDTH, headings, rows, legend, notes = []} = slide;
+  const page: Column = {x: MARGIN, width: width - 2 * MARGIN};
+
+  const drawings: ((top: number) => Block)[] = [
+    (top) => drawTexts([{text: headline, size: 26, isBold: true}, small(`Management plane for ${scope}`)], page, top),
+    (top) =>
+      combine(
+        headings.map(([text, column]) => drawTexts([small(text)], column, top + 2 * PADDING)),
+        PADDING / 2
+      ),
+    ...rows.map(({isCurrent, draw}) => (top: number) => {
+      const {markup, bottom} = combine(draw(top + PADDING), PADDING);
+      const background = isCurrent ? drawBox(page.x, top, page.width, bottom - top, colors.chosen) : "";
+      return {markup: background + drawBox(page.x, top, page.width, 1, colors.line) + markup, bottom};
+    }),
+    (top) => drawLegend(legend, page, top + PADDING),
+    (top) =>
+      drawTexts(
+        notes.map((note) => small(note)),
+        {x: page.x + PADDING, width: page.width},
+        notes.length ? top + PADDING : top
+      )
+  ];
+  const blocks: Block[] = [];
+  for (const draw of drawings) blocks.push(draw(blocks.at(-1)?.bottom ?? MARGIN));
+
+  const {markup, bottom: height} = combine(blocks, MARGIN);
+  return [
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img"`,
+    ` font-family="Segoe UI, Helvetica, Arial, sans-serif"><title>${escapeXml(headline)}</title>`,
+    `${drawBox(0, 0, width, height, "#ffffff")}${markup}</svg>\n`
+  ].join("");
+}
+
+export function drawBar(parts: CostParts, fullUsd: number, column: Column, top: number): Block {
+  let {x} = column;
+  let markup = "";
+  for (const {id, color} of costParts) {
+    const width = (column.width * (parts[id] ?? 0)) / fullUsd;
+    if (width) markup += drawBox(x, top, width, BAR_HEIGHT, color);
+    x += width;
+  }
+  return {markup, bottom: top + BAR_HEIGHT + PADDING / 3};
+}
+
+function drawLegend(parts: typeof costParts, page: Column, top: number): Block {
+  const perLine = 6;
+  const width = Math.floor(page.width / perLine);
+  return combine(
+    parts
+      .map(({name, color}, index) => {
+        const x = page.x + PADDING + (index % perLine) * width;
+        const y = top + Math.floor(index / perLine) * 2 * PADDING;
+        const label = drawTexts([small(name)], {x: x + 1.5 * PADDING, width}, y);
+        return {...label, markup: drawBox(x, y + 2, PADDING, PADDING, color) + label.markup};
+      })
+      .concat({markup: "", bottom: top})
+  );
+}
+
+/** Draws paragraphs below each other, wrapped to a column. */
+export function drawTexts(texts: readonly Text[], {x, width, isNumeric}: Column, top: number): Block {
+  const position = isNumeric ? `x="${x + width}" text-anchor="end"` : `x="${x}"`;
+  let bottom = top;
+  let markup = "";
+  for (const {text, size = 16, color = colors.ink, isBold} of texts) {
+    const length = Math.floor(width / (CHARACTER_WIDTH * size));
+    for (const line of text.match(new RegExp(`\\S.{0,${length - 1}}(?= |$)|\\S{${length}}`, "gu")) ?? []) {
+      markup += `<text ${position} y="${bottom + size}" font-size="${size}" fill="${color}" font-weight="${isBold ? 700 : 400}">${escapeXml(line)}</text>`;
+      bottom += Math.round(LINE_SPACING * size);
+    }
+  }
+  return {markup, bottom};
+}
+
+const drawBox = (x: number, y: number, width: number, height: number, color: string): string =>
+  `<rect x="${x.toFixed(1)}" y="${y}" width="${width.toFixed(1)}" height="${height}" fill="${color}"/>`;
+
+const combine = (blocks: readonly Block[], padding = 0): Block => ({
+  markup: blocks.map(({markup}) => markup).join(""),
+  bottom: (max(blocks, ({bottom}) => bottom) ?? 0) + padding
+});
