@@ -61,7 +61,13 @@ describe.each(Object.entries(plans))("the figures for %s", (_, query) => {
     expect(bomCostNames.map((name) => sumColumn(name.split(" ")[0] ?? ""))).toEqual(readAmounts(report, bomCostNames));
 
     const pages = [
-      {path: "", selector: ".key-figures", names: costNames, hasBom: true, hasExport: true},
+      {
+        path: "",
+        selector: ".key-figures",
+        names: ["Upfront (CapEx)", "Monthly (OpEx)", "3-year TCO"],
+        hasBom: true,
+        hasExport: true
+      },
       {path: "pages/bill", selector: ".lead", names: bomCostNames, hasBom: true, hasExport: true},
       {path: "pages/cost", selector: ".key-figures", names: costNames},
       {path: "pages/memo", selector: ".key-figures", names: costNames, hasBom: true}

@@ -42,7 +42,7 @@ describe("a section below the first screen", () => {
     await changeFleet(page, 400);
     const queries = await takeQueries(page);
     expect(queries).toContain("forecast");
-    expect(queries.indexOf("budget")).toBeGreaterThan(queries.indexOf("tiers"));
+    expect(queries.indexOf("cheaperDesign")).toBeGreaterThan(queries.indexOf("tiers"));
     expect(queries.filter((type) => ["layouts", "rankedLayouts", "canary", "details"].includes(type))).toEqual([]);
     expect(await tco.locator("..").getAttribute("aria-busy")).toBe("true");
 
@@ -110,7 +110,10 @@ describe("following a link to another page", () => {
 
 describe("a much cheaper design", () => {
   test("is offered under the headline without scrolling, until it is applied", async () => {
-    const {page, problems} = await visit("?clusters=300&basis=demand&managementClusters=4", laptop);
+    const {page, problems} = await visit(
+      "?clusters=100&basis=demand&layout=multi&managementClusters=6&policyCap=80&growthPercent=0",
+      laptop
+    );
     const offer = page.locator(".design-offer").first();
     await offer.waitFor();
     expect(await offer.textContent()).toMatch(/to save \$[\d,]+/);
@@ -141,11 +144,12 @@ describe("opening a different plan", () => {
     const {page, problems} = await visit(query, laptop);
     await waitForCurrentResults(page);
     const figures = page.locator(".key-figures");
-    const [budget] = /P90 budget: \$[\d,]+/.exec((await figures.textContent()) ?? "") ?? [""];
+    const tco = String(await figures.locator("b a").textContent());
+    expect(tco).toMatch(/^\$[\d,]+$/);
 
     await page.evaluate("void (Worker.prototype.postMessage = () => {})");
-    await page.getByRole("button", {name: "Small", exact: true}).click();
-    await expect.poll(() => figures.textContent()).not.toContain(budget);
+    await page.getByRole("combobox", {name: "Scale tier"}).selectOption("Small");
+    await expect.poll(() => figures.textContent()).not.toContain(tco);
     expect(problems).toEqual([]);
   });
 });

@@ -106,10 +106,10 @@ describe("BOM page downloads", () => {
   test.each([
     "?clusters=1800&machines=45000&provider=metal3&centraliseMetrics=true&oneTimeCosts=network:9000.5",
     "?clusters=400&machines=800&regions=a:0.7,b:0.3&priceBook=aws&commitment=1yr"
-  ])("the BOM table and workbook show the same costs as the Overview for %s", async (query) => {
-    const {page, problems} = await visit(query);
+  ])("the BOM table and workbook show the same costs as the Cost page for %s", async (query) => {
+    const {page, problems} = await visit(`pages/cost${query}`, {folded: true});
     const figures = page.locator(".key-figures");
-    await expect.poll(() => figures.textContent()).toMatch(/P90 budget: \$/);
+    await expect.poll(() => figures.textContent(), {timeout: 60_000}).toMatch(/TCO\$.*P90 budget\$/);
     const text = (await figures.locator("dt, dd > b, small").allTextContents()).join("\n");
     const amountAfter = (label: string) => toNumber(new RegExp(`${label}\\D*([\\d,]*\\d)`).exec(text)?.[1]);
     const labels = ["Upfront", "Monthly", "Amortized monthly", "3-year TCO", "P90 budget"];

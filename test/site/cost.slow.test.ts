@@ -23,21 +23,30 @@ async function readTableAmounts(page: Page, name: string): Promise<Record<string
   return Object.fromEntries(rows.map(([label, ...cells]) => [label, cells.map(amountIn)]));
 }
 
-/** Returns the five standard money figures, which the Overview shows partly as notes. */
-async function moneyFigures(page: Page): Promise<number[]> {
+const UPFRONT = "Upfront (CapEx)";
+const MONTHLY = "Monthly (OpEx)";
+const AMORTIZED = "Amortized monthly";
+const TCO = "3-year TCO";
+const BUDGET = "P90 budget";
+
+/** Returns the amounts of the named key figures. It fails if one is missing or has no amount. */
+async function moneyFigures(page: Page, ...names: string[]): Promise<number[]> {
   await waitUntilStable(page);
-  const text = (await page.locator(".key-figures").locator("dt, dd > b, small").allTextContents()).join(" ");
-  // The amortized cost is omitted if it equals the monthly cost.
-  const amortized = text.includes("Amortized monthly") ? "Amortized monthly" : "Monthly (OpEx)";
-  const names = ["Upfront (CapEx)", "Monthly (OpEx)", amortized, "3-year TCO", "P90 budget"];
-  for (const name of names) expect(text).toContain(name);
-  return names.map((name) => amountIn(text.slice(text.indexOf(name))));
+  const labels = await page.locator(".key-figures dt").allTextContents();
+  const values = await page.locator(".key-figures dd > b").allTextContents();
+  return names.map((name) => {
+    const value = values[labels.indexOf(name)] ?? "";
+    expect(value, name).toMatch(/^[$€]\d/);
+    return amountIn(value);
+  });
 }
 
 describe("the Cost page", () => {
   test("shows an EKS plan in euros, with yearly costs that add up to the TCO", async () => {
     const {page, problems} = await visit(`pages/cost${eks}`);
-    const [, , amortized, tco = 0] = await moneyFigures(page);
+    const [monthly, tco = 0] = await moneyFigures(page, MONTHLY, TCO);
+    // Nothing is prepaid, so the amortized cost would repeat the monthly cost.
+    expect(await page.locator(".key-figures dt").allTextContents()).toEqual([UPFRONT, MONTHLY, TCO, BUDGET]);
     await showAll(page);
 
     // The price book is a form, which stays in USD.
@@ -46,7 +55,7 @@ describe("the Cost page", () => {
     expect(await page.locator("#prices caption").textContent()).toContain("(USD)");
     // The fee is 90 clusters × $0.10 × 730 hours × 0.92.
     expect(await readHeadline(page)).toContain("managed control plane fees (€6,044/month");
-    expect(amountIn((await page.locator("#lines tfoot").textContent()) ?? "")).toBe(amortized);
+    expect(amountIn((await page.locator("#lines tfoot").textContent()) ?? "")).toBe(monthly);
 
     const years = await readTableAmounts(page, "Cost by year");
     const {Total: total = [], "Total at list prices": list = []} = years;
@@ -70,18 +79,26 @@ describe("the Cost page", () => {
 
     await page.getByRole("button", {name: "Select: 3-year commitment"}).click();
     await expect.poll(() => readHeadline(page)).toContain("upfront and");
-    expect((await moneyFigures(page)).slice(0, 4)).toEqual([...row.slice(0, 3), promised]);
+    expect(await moneyFigures(page, UPFRONT, MONTHLY, AMORTIZED, TCO)).toEqual([...row.slice(0, 3), promised]);
     expect(problems).toEqual([]);
   });
 
   test.each(["?clusters=300&currency=EUR:0.92", "?clusters=300&provider=metal3&growthPercent=60&horizon=36"])(
     "shows the same costs as the Overview and its own tables for %s",
     async (query) => {
-      const onOverview = await moneyFigures((await visit(query, {folded: true})).page);
+      const onOverview = await moneyFigures((await visit(query, {folded: true})).page, UPFRONT, MONTHLY, TCO);
       const {page} = await visit(`pages/cost${query}`, {folded: true});
-      expect(await moneyFigures(page)).toEqual(onOverview);
+      const [upfront, monthly, amortized = 0, tco = 0, budget] = await moneyFigures(
+        page,
+        UPFRONT,
+        MONTHLY,
+        AMORTIZED,
+        TCO,
+        BUDGET
+      );
+      expect([upfront, monthly, tco]).toEqual(onOverview);
+      expect(budget).toBeGreaterThan(tco);
 
-      const [upfront, monthly, amortized, tco] = onOverview;
       for (const name of ["Cost by tier", "Cost by region"]) {
         const {Total: _, ...rows} = await readTableAmounts(page, name);
         for (const [index, total] of [upfront, monthly, amortized].entries())
@@ -92,7 +109,18 @@ describe("the Cost page", () => {
       }
       expect((await readTableAmounts(page, "Cost by year")).Total?.at(-1)).toBe(tco);
       await revealSection(page, "books");
-      expect(await page.locator("#books .selected td").nth(3).textContent().then(String).then(amountIn)).toBe(tco);
+      expect(await page.locator("#books .chosen [data-label$=TCO] b").textContent().then(String).then(amountIn)).toBe(
+        tco
+      );
+
+      // The export has the checked rows, whose cash and remainder add up to their TCO.
+      await page.getByRole("checkbox", {name: /^Google Cloud/}).check();
+      const exported = csvParse((await downloadText(page, "Export CSV: servers or cloud")).slice(1));
+      const sumColumns = (row: (typeof exported)[number], pattern: RegExp) =>
+        sum(exported.columns, (column) => (pattern.test(column) ? Number(row[column]) : 0));
+      expect(exported.length).toBe(await page.locator("#books tbody :checked").count());
+      expect(exported.map((row) => row["Runs on"])).toContain("Google Cloud");
+      for (const row of exported) expect(sumColumns(row, /^(Cash|Not paid)/)).toBe(sumColumns(row, /^3-year TCO/));
     }
   );
 
@@ -102,10 +130,13 @@ describe("the Cost page", () => {
       {folded: true}
     );
     await revealSection(page, "books");
-    const use = page.getByRole("button", {name: "Use: One hub on Azure, 3-year"});
-    const shown = await page.locator("#books tr", {has: use}).locator("td").nth(3).textContent({timeout: 60_000});
+    const use = page.getByRole("button", {name: "Use: One hub on Azure (3-year commitment)"});
+    const shown = await page
+      .locator("#books tr", {has: use})
+      .locator("[data-label$=TCO] b")
+      .textContent({timeout: 60_000});
     await use.click();
-    await expect.poll(async () => (await moneyFigures(page))[3], {timeout: 60_000}).toBe(amountIn(String(shown)));
+    await expect.poll(async () => (await moneyFigures(page, TCO))[0], {timeout: 60_000}).toBe(amountIn(String(shown)));
     expect(problems).toEqual([]);
   }, 150_000);
 
@@ -114,12 +145,12 @@ describe("the Cost page", () => {
       "pages/cost?clusters=350&machines=8750&currency=EUR:0.5&vmManagerScope=management-cluster",
       {folded: true}
     );
-    const [, before = 0] = await moneyFigures(page);
+    const [before = 0] = await moneyFigures(page, MONTHLY);
 
     await expandSections(page);
     await page.getByLabel("Licenses (USD/month)").fill("5,000");
     await page.keyboard.press("Enter");
-    await expect.poll(async () => (await moneyFigures(page))[1]).toBe(before + 2_500);
+    await expect.poll(async () => (await moneyFigures(page, MONTHLY))[0]).toBe(before + 2_500);
     expect(problems).toEqual([]);
   });
 });

@@ -52,8 +52,8 @@ describe("Plan your fleet", () => {
     expect(requests.filter(({url}) => url.includes("fleet-dialog"))).toEqual([]);
 
     await openDialog(page);
-    // The third stop is the import button.
-    for (const text of ["45", "600", "", "vSphere"]) {
+    // The stops in between are the import button, the three growth models and the growth rate.
+    for (const text of ["45", "600", "", "", "", "", "", "vSphere"]) {
       await page.keyboard.type(text);
       await page.keyboard.press("Tab");
     }
@@ -74,6 +74,54 @@ describe("Plan your fleet", () => {
     await page.locator(".toast").getByRole("button", {name: "Undo"}).click();
     await page.getByText("This is an example.").waitFor();
     await expect.poll(() => readHeadline(page)).toMatch(/^1,800 clusters/);
+    expect(problems).toEqual([]);
+  });
+
+  test("makes a growing fleet in two regions the baseline, and explains a what-if within a small laptop's screen", async () => {
+    const {page, problems} = await visit("", {folded: true, viewport: {width: 1280, height: 720}});
+    const type = async (name: string, text: string) => {
+      await dialog(page).getByRole("textbox", {name}).click();
+      await page.keyboard.type(text);
+    };
+    await openDialog(page);
+    await page.keyboard.type("640");
+    await type("machines", "9000");
+    await button(page, "To a target").click();
+    await page.keyboard.type("1100");
+    await type("Target date", "2028-12");
+    await select(page, "Regions").selectOption("2");
+    await type("Region 1 name", "Frankfurt");
+    await type("Region 1 share", "70");
+    await type("Region 2 name", "Madrid");
+    for (const name of ["Dedicated etcd", "Thanos", "Fleet controller"])
+      await dialog(page).getByRole("checkbox", {name}).check();
+    await button(page, "Show my plan").click();
+
+    await inAddress(page).toEqual({
+      clusters: "640",
+      machines: "9000",
+      to: "1100",
+      targetDate: "2028-12",
+      regions: "Frankfurt:0.7,Madrid:0.3",
+      layout: "regional",
+      etcdNodes: "own",
+      centraliseMetrics: "true",
+      fleetController: "true",
+      sizedFor: "first-order"
+    });
+    await enter(page, "Machines", "18000");
+    await page
+      .locator(".reasons")
+      .getByText(/active series/)
+      .first()
+      .waitFor();
+    await page.locator(".key-figures").getByText("3-year TCO").waitFor();
+
+    const measure = (selector: string) =>
+      page.locator(selector).evaluateAll((all) => all.map((element) => element.getBoundingClientRect().toJSON()));
+    expect(new Set((await measure(".bar > *")).map(({top}) => top)).size).toBe(1);
+    expect(new Set((await measure(".key-figures small")).map(({height}) => height)).size).toBe(1);
+    expect((await measure(".zone.global"))[0].bottom).toBeLessThan(720);
     expect(problems).toEqual([]);
   });
 

@@ -11,6 +11,7 @@ const box = (page: Page, name: string) => page.getByRole("textbox", {name, exact
 const button = (page: Page, name: string) => page.getByRole("button", {name, exact: true});
 const clusterSlider = (page: Page) => page.getByRole("slider", {name: "Workload clusters"});
 const inAddress = (page: Page) => expect.poll(() => settingsInAddress(page));
+const scaleTier = (page: Page) => page.getByRole("combobox", {name: "Scale tier"});
 const figure = (page: Page, name: string) => page.locator(".key-figures > div", {has: page.getByText(name)});
 const readStrip = async (page: Page) => (await page.locator(".baseline-strip").allInnerTexts()).join();
 const getSliderRange = async (slider: Locator) => [await slider.getAttribute("min"), await slider.getAttribute("max")];
@@ -45,12 +46,14 @@ describe("the input bar", () => {
     expect(await figure(page, "Management clusters").locator(".delta").textContent()).toBe("+3");
     expect(await clusterSlider(page).boundingBox()).toEqual(track);
     expect(new Set(await dimmed.jsonValue())).toEqual(new Set([true]));
+    expect(await page.locator(".reasons p").count()).toBe(0); // They would push the diagram down during the drag.
 
     await moveTo(1);
     await page.mouse.up();
     await waitForCurrentResults(page);
     expect(await page.locator(".what-if").textContent()).toBe("What-if +1,800 clusters; +45,000 machines");
     expect(await figure(page, "3-year TCO").locator(".delta").textContent()).toMatch(/^\+\$/);
+    expect(await page.locator(".reasons p").first().textContent()).toMatch(/^3 more management clusters: with 3, /);
     expect(await getSliderRange(clusterSlider(page))).toEqual(["1800", "7200"]);
     await page.keyboard.press("Control+z");
     await expect.poll(() => box(page, "Workload clusters").inputValue()).not.toBe("3,600");
@@ -104,8 +107,8 @@ describe("the input bar", () => {
 
   test("loads a scale tier preset, keeps the provider and highlights the current scale tier", async () => {
     const {page, problems} = await visit("?clusters=900&provider=vsphere&regions=us,eu&residency=eu");
-    const activeTier = page.getByRole("group", {name: "Scale tier"}).getByRole("button", {pressed: true});
-    await button(page, "Small").click();
+    const activeTier = scaleTier(page).locator(":checked");
+    await scaleTier(page).selectOption("Small");
     await inAddress(page).toMatchObject({clusters: "15", provider: "vsphere", regions: "us"});
     expect(await activeTier.textContent()).toBe("Small");
     expect(await getSliderRange(clusterSlider(page))).toEqual(["7", "30"]);
@@ -117,8 +120,8 @@ describe("the input bar", () => {
   test("replaces an example baseline with a preset, restores it on Undo, and keeps a baseline of the user's", async () => {
     const {page} = await visit("");
 
-    await button(page, "Medium").click();
-    await button(page, "Small").click();
+    await scaleTier(page).selectOption("Medium");
+    await scaleTier(page).selectOption("Small");
     await enter(page, "Workload clusters", "20");
     expect(await readStrip(page)).toMatch(/^Small example 15 clusters.*What-if \+5 clusters/s);
 
@@ -128,7 +131,7 @@ describe("the input bar", () => {
 
     await enter(page, "Workload clusters", "700");
     await button(page, "Pin as baseline").click();
-    await button(page, "Small").click();
+    await scaleTier(page).selectOption("Small");
     expect(await readStrip(page)).toMatch(/^Baseline 700 clusters.*What-if −685 clusters/s);
   });
 

@@ -60,14 +60,15 @@ describe("the Settings drawer", () => {
 
     await combobox(page, "Growth model").selectOption("Target cluster count");
     await enter(page, "Target clusters", "200");
-    await enter(page, "End date", "December 2028");
-    await inAddress(page).toEqual({to: "200", by: "2028-12"});
+    await enter(page, "Target date", "December 2028");
+    await inAddress(page).toEqual({to: "200", targetDate: "2028-12"});
+    expect(await box(page, "Planning horizon (months)").inputValue()).toBe("36");
     expect(await box(page, "Growth rate (%)").isVisible()).toBe(false);
 
     await combobox(page, "Growth model").selectOption("Milestones");
     await button(page, "Add milestone").click();
     await typeCells(page, "2028-06", "150");
-    await inAddress(page).toEqual({clusters: "60", mode: "milestones", milestones: "2028-06:150:", by: "2028-12"});
+    await inAddress(page).toEqual({clusters: "60", mode: "milestones", milestones: "2028-06:150:"});
     await page.evaluate(() => navigator.clipboard.writeText("2028-01\t100\t2000\n2028-09\t180\t4000"));
     await page.keyboard.press("Control+v");
     await inAddress(page).toHaveProperty("milestones", "2028-01:100:2000,2028-09:180:4000");

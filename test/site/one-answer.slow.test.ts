@@ -1,6 +1,7 @@
 /** Reads the capacity, the runway, the next order and the TCO on every page that shows them. */
 
 import {expect, test} from "vitest";
+import {addMonths, formatShortMonth, getFirstDayOfNextMonth} from "../../src/lib/model/base/forecast-dates.js";
 import {visit} from "./browser.js";
 import {revealAllSections} from "./rendering.js";
 
@@ -65,8 +66,9 @@ test.each(Object.entries(plans))("the %s plan has one capacity, runway, next ord
   if (kind === "existing") expect(bomHeading).toBe(heading);
   expect(fullPools.length > 0).toBe(["existing", "locked"].includes(kind));
 
+  const start = getFirstDayOfNextMonth(new Date().toISOString().slice(0, 10));
   expectOneValue({
-    runway: read(figures, /Full in (\w+\s\d{4})/),
+    runway: formatShortMonth(addMonths(start, Number(read(figures, /runway\s+(\d+)/)))),
     overviewTable: read(utilization, /clusters\s+(\w+\s\d{4})/),
     limits: read(firstToRunOut, /(?:full|reached) in (\w+\s\d{4})/)
   });

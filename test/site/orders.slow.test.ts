@@ -123,7 +123,7 @@ describe("a large plan's address", () => {
     const {page, problems} = await visit("pages/orders?clusters=60", {folded: true});
     const lengths: number[] = [];
     page.on("request", (request) => lengths.push(request.url().length, request.headers().referer?.length ?? 0));
-    await page.locator(".scenario").getByText("Extreme", {exact: true}).click();
+    await page.getByRole("combobox", {name: "Scale tier"}).selectOption("Extreme");
     await poll(() => settingsInAddress(page).clusters).not.toBe("60");
     await waitForCurrentResults(page);
     await button(page, "Mark as approved").click();

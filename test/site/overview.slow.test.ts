@@ -3,6 +3,7 @@
 import {sum} from "d3";
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
+import {addMonths, formatShortMonth, getFirstDayOfNextMonth} from "../../src/lib/model/base/forecast-dates.js";
 import {formatSnapshot, lines} from "../support/cluster-snapshot.js";
 import {downloadText, openDrawer, phoneViewport, readHeadline, resize, visit} from "./browser.js";
 import {findClippedElements} from "./clipped-elements.js";
@@ -23,7 +24,9 @@ describe("the Overview page", () => {
     );
     await revealSection(page, "details");
     const runway = await textOf(page, '.key-figures > :has(dt:text("Capacity runway"))');
-    const [, capacity, month, year] = /Capacity: (\d+) clusters\s*Full in (\w+) (\d+)/.exec(runway) ?? [];
+    const [, months, capacity] = /(\d+)\s+months?\s*Capacity: (\d+) clusters/.exec(runway) ?? [];
+    const start = getFirstDayOfNextMonth(new Date().toISOString().slice(0, 10));
+    const [month, year] = formatShortMonth(addMonths(start, Number(months))).split(/\s/);
     const date = `${month}\\w* ${year}`;
     expect(await textOf(page, "#steps .verdict")).toMatch(new RegExp(date));
     expect(await textOf(page, "#steps desc")).toMatch(
@@ -129,7 +132,9 @@ describe("the Overview page", () => {
     expect(await textOf(page, "dialog.explain h2")).toMatch(/^Why €/);
     await page.keyboard.press("Escape");
     await page.locator('.bom tr:has-text("Dedicated etcd") [data-explain$=".iops"]').click();
-    await expect.poll(() => textOf(page, "dialog.explain")).toMatch(/data\/.*\.csv/);
+    expect((await page.locator("dialog.explain").allInnerTexts()).join()).not.toMatch(/\.csv|headroom explain/);
+    await page.getByText("CLI path and data files").click();
+    await expect.poll(() => textOf(page, "dialog.explain .paths")).toMatch(/headroom explain .*data\/.*\.csv/);
   });
 
   test("updates the BOM live during a slider drag if it is in view, and otherwise afterward", async () => {

@@ -76,11 +76,11 @@ describe("the IOPS and network page", () => {
 describe("the license note", () => {
   test("leads from the Overview to the license prices, and disappears once one is entered", async () => {
     const {page} = await visit("?clusters=300");
-    await page.getByRole("link", {name: "Excludes licenses"}).first().click();
+    await page.getByRole("link", {name: "without licenses"}).first().click();
     await page.locator("#not-included").getByRole("heading").first().waitFor();
 
     const licensed = await visit("?clusters=300&prices=onprem/licence-usd-per-core:350");
     await licensed.page.locator(".key-figures").waitFor();
-    expect(await licensed.page.getByRole("link", {name: "Excludes licenses"}).count()).toBe(0);
+    expect(await licensed.page.getByRole("link", {name: "without licenses"}).count()).toBe(0);
   });
 });

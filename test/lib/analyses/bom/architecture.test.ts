@@ -73,6 +73,7 @@ describe("blast radius of a region failure", () => {
       unmanaged: 1_200,
       share: 1,
       dependentRegions: ["us-east", "eu"],
+      losesMetricsHistory: true,
       losesGlobalTier: true
     });
   });

@@ -7,6 +7,7 @@ import {
 } from "../../../../src/lib/analyses/bom/switches.js";
 import {USD} from "../../../../src/lib/common/text/currency.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import {initialExampleScenario as xl} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import type {BomTierId} from "../../../../src/lib/inputs/tiers/registry.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
@@ -20,6 +21,9 @@ function getSwitch(tier: BomTierId, input: ScenarioInput): BomTierToggleState {
 const fleets: Readonly<Record<string, ScenarioInput>> = {
   "the XL fleet": xl,
   "a small fleet": {clusters: 15},
+  "one cluster": {clusters: 1},
+  "one hub for two regions": {clusters: 90, regions: createEqualRegions(2), layout: "single"},
+  "a chosen count of one": {clusters: 90, managementClusters: 1},
   "a fleet on EKS": {clusters: 90, provider: "aws", managedControlPlane: true},
   "a hierarchical layout": {...xl, layout: "hierarchical"},
   "the guide's design": {...xl, basis: "guide"},
@@ -43,8 +47,9 @@ describe("on/off switches for optional BOM tiers", () => {
 
   test.each([
     ["the XL fleet", []],
-    ["a small fleet", ["fleet"]],
-    ["a fleet on EKS", ["etcd", "fleet"]],
+    ["a small fleet", []],
+    ["one cluster", ["fleet"]],
+    ["a fleet on EKS", ["etcd"]],
     ["a hierarchical layout", ["fleet"]],
     ["the guide's design", switchableBomTierIds]
   ])("in %s, are read-only for exactly these BOM tiers: %j", (name, locked) => {

@@ -95,11 +95,22 @@ describe("a cheaper design that gives something up", () => {
 
 describe("the offer of a cheaper design", () => {
   test("has the price of applying it, and then disappears", () => {
-    const input = {clusters: 100, managementClusters: 4, horizon: 12};
+    const input = {clusters: 100, managementClusters: 6, policyCap: 80, horizon: 12};
     const offer = offerCheaperDesign(search(input), createFleet(input, onprem, TODAY));
     const applied = {...input, ...offer?.changes};
 
     expect(offer?.addedUsd).toBe(Math.round(getTco(applied) ?? 0) - Math.round(getTco(input) ?? 0));
     expect(offerCheaperDesign(search(applied), createFleet(applied, onprem, TODAY))).toBeNull();
+  });
+
+  test.each<ScenarioInput>([
+    {layout: "regional"},
+    {layout: "hierarchical"},
+    {managementClusters: 2, fleetController: true}
+  ])("is not made if it would undo %j", (choice) => {
+    const input = {clusters: 100, regions: createEqualRegions(2), horizon: 12, ...choice};
+    const result = search(input);
+    expect(result.designs.find(({isRecommended}) => isRecommended)?.managementClusters).toBe(1);
+    expect(offerCheaperDesign(result, createFleet(input, onprem, TODAY))).toBeNull();
   });
 });

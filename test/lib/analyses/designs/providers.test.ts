@@ -29,7 +29,7 @@ describe("listHostingChoices", () => {
 
   test("leads with the fleet's provider, on-premises and the three large clouds", () => {
     const leading = listOnOwnTerms({provider: "hetzner"}).flatMap(({book, isLeading}) => (isLeading ? book : []));
-    expect(leading).toEqual(["onprem", "aws", "gcp", "azure", "hetzner"]);
+    expect(leading).toEqual(["onprem", "onprem", "aws", "gcp", "azure", "hetzner"]);
   });
 
   test.each<ScenarioInput>([{provider: "gcp"}, hybrid, {...hybrid, hybridManagement: "hub"}])(
@@ -39,6 +39,19 @@ describe("listHostingChoices", () => {
       expect(choices.filter(({moves}) => !moves).map(({changes}) => changes)).toEqual([{}]);
     }
   );
+
+  test("lists existing hosts and new servers, with the setting that selects each", () => {
+    const list = (input: ScenarioInput) =>
+      listOnOwnTerms(input).flatMap(({name, book, changes}) => (book === "onprem" ? [[name, changes]] : []));
+    expect(list({provider: "nutanix"})).toEqual([
+      ["Existing hosts", {}],
+      ["New servers", {hosts: "new"}]
+    ]);
+    expect(list({provider: "aws"})).toEqual([
+      ["Existing hosts", {priceBook: "onprem", hosts: "existing"}],
+      ["New servers", {priceBook: "onprem"}]
+    ]);
+  });
 
   test("moves only the hub to a provider that a hybrid fleet already uses", () => {
     expect(describeHub("azure")).toEqual(["hub", "eastus:azure", "dc1:vsphere", "dc2:vsphere"]);

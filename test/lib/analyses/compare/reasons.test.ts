@@ -1,0 +1,94 @@
+import {describe, expect, test} from "vitest";
+import {explainChanges} from "../../../../src/lib/analyses/compare/reasons/reasons.js";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
+import {planBom} from "../../../../src/lib/model/plan/bom-plan.js";
+import {commandOutput} from "../../../support/cli-files.js";
+import {onprem} from "../../../support/priced.js";
+
+const explain = (baseline: ScenarioInput, changes: ScenarioInput): string[] =>
+  explainChanges(planBom(baseline, onprem), planBom({...baseline, ...changes}, onprem)).map(
+    ({change, cause}) => `${change}: ${cause}`
+  );
+
+const steady: ScenarioInput = {clusters: 600, machines: 12_000, growthPercent: 0};
+const withThanos: ScenarioInput = {...steady, centraliseMetrics: true, observabilityNodes: "own"};
+const twoRegions: ScenarioInput = {
+  ...steady,
+  layout: "regional",
+  regions: [
+    {name: "Frankfurt", share: 0.7},
+    {name: "Madrid", share: 0.3}
+  ]
+};
+
+describe("the reason for the management cluster count", () => {
+  test("is the limit that the smaller count exceeds, in either direction", () => {
+    expect(explain(steady, {machines: 24_000})[0]).toMatch(/^1 more .* 24,000 Machine objects, .* is 20,000$/);
+    expect(explain({...steady, machines: 24_000}, steady)[0]).toMatch(/^1 fewer .*baseline.* 24,000 .* was 20,000$/);
+  });
+
+  test("uses the fleet of the first order", () => {
+    // Today's 18,000 machines fit on one management cluster, but 20% more do not.
+    const growing: ScenarioInput = {...steady, growthPercent: 20, sizedFor: "first-order"};
+    expect(explain(growing, {machines: 18_000})[0]).toContain("21,600 Machine objects after growth to 720 clusters");
+  });
+
+  test("counts the clusters that a new region takes", () => {
+    const regions = [...createEqualRegions(2), {name: "Warsaw", share: 0}].map(({name}) => ({name, share: 1 / 3}));
+    const [reason] = explain({...twoRegions, regions: createEqualRegions(2)}, {regions});
+    expect(reason).toMatch(/Warsaw .* takes 200 of/);
+  });
+
+  test("is the failover if a region must be survived", () => {
+    const [reason] = explain({...twoRegions, layout: "auto"}, {survive: "region"});
+    expect(reason).toMatch(/another region .* sized for 600 clusters but normally manages 420$/);
+  });
+});
+
+describe("the reason for a tier", () => {
+  test("names the region whose figures it gives", () => {
+    expect(explain(twoRegions, {survive: "region"}).join()).toContain("in Madrid goes from 180 to 600 clusters");
+  });
+
+  test("blames a shorter scrape interval on samples, not on series", () => {
+    const reasons = explain(withThanos, {scrapeSeconds: 10}).join();
+    expect(reasons).toContain("samples per second");
+    expect(reasons).not.toContain("series");
+  });
+
+  test("names the zone that must be survived", () => {
+    expect(explain({...steady, clusters: 1_200}, {survive: "zone"}).join()).toContain("with a zone down");
+  });
+
+  test("names the pods that move to shared nodes", () => {
+    expect(explain(withThanos, {observabilityNodes: "shared"}).join()).toContain("now run monitoring");
+  });
+
+  test("is downsampling if shorter retention saves little, and not if raw samples expire too", () => {
+    expect(explain(withThanos, {objectRetentionDays: 90})).toEqual([expect.stringMatching(/30 days .* downsampled/)]);
+    expect(explain({...withThanos, tieredRetention: false}, {objectRetentionDays: 90})).toEqual([]);
+  });
+});
+
+test("the reason for more servers is what the baseline's servers lack", () => {
+  const reasons = explain({...withThanos, hosts: "new"}, {clusters: 900, machines: 18_000}).join("\n");
+  const [, needed = "", usable = ""] = /need ([\d,]+) .* have ([\d,]+) usable/.exec(reasons.replaceAll(",", "")) ?? [];
+  expect(Number(needed)).toBeGreaterThan(Number(usable));
+});
+
+test.each<[string, ScenarioInput, ScenarioInput]>([
+  ["only a price changes", withThanos, {prices: {"onprem/server-usd": 30_000}}],
+  ["a tier is only turned on", steady, {etcdNodes: "own"}],
+  ["the user sets the count", steady, {managementClusters: 3}],
+  ["the guide sizes the hardware", {...steady, basis: "guide"}, {clusters: 1_800, machines: 45_000}],
+  ["another setting could be the cause", withThanos, {clusters: 660, headroomPercent: 50}]
+])("there is no reason if %s", (_, baseline, changes) => {
+  expect(explain(baseline, changes)).toEqual([]);
+});
+
+test.each(["table", "markdown", "json"])("headroom compare --format %s gives the same reason", async (format) => {
+  const files = {"a.json": JSON.stringify(steady), "b.json": JSON.stringify({...steady, machines: 24_000})};
+  const output = await commandOutput(["compare", "a.json", "b.json", "--format", format], files);
+  expect(output.replace(/\s+/g, " ")).toContain(explain(steady, {machines: 24_000})[0]);
+});

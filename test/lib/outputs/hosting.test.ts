@@ -1,0 +1,55 @@
+import {sum} from "d3-array";
+import {describe, expect, test} from "vitest";
+import {listHostingChoices} from "../../../src/lib/analyses/designs/candidates/providers.js";
+import {forecastGrowth} from "../../../src/lib/analyses/growth/forecast.js";
+import {computeHostingCost} from "../../../src/lib/analyses/queries/hosting-cost.js";
+import {getDisplayCurrency} from "../../../src/lib/common/text/currency.js";
+import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
+import {completeScenario} from "../../../src/lib/inputs/scenario/scenario.js";
+import {buildHostingTable, describeHostingVerdict, listDefaultRows} from "../../../src/lib/outputs/hosting.js";
+import {renderHostingSvg} from "../../../src/lib/outputs/hosting-svg.js";
+import {aws, catalogs, gcp, onprem} from "../../support/priced.js";
+
+const input: ScenarioInput = {clusters: 200, hosts: "new", fiscalYearStart: "april", currency: {EUR: 0.92}};
+const books = [onprem, aws, gcp].flatMap(({prices}) => prices ?? []);
+const options = listHostingChoices(input, books, onprem).flatMap((choice) => {
+  const forecast = forecastGrowth({...input, ...choice.changes}, catalogs[choice.book ?? "onprem"], "2026-12-30");
+  const cost = computeHostingCost(forecast);
+  return cost ? {...choice, ...cost, isCurrent: !Object.keys(choice.changes).length} : [];
+});
+const table = buildHostingTable(options, completeScenario(input, onprem), getDisplayCurrency(input));
+const select = (...titles: string[]) => ({...table, rows: table.rows.filter(({title}) => titles.includes(title))});
+
+describe("the comparison of servers and clouds", () => {
+  test("has a column for each fiscal year, or the part of it within the horizon", () => {
+    expect(table.years).toEqual(["Jan–Mar 2027", "FY2028", "FY2029", "Apr–Dec 2029"]);
+  });
+
+  test("adds up in every row, and names what is not cash", () => {
+    for (const {cash, rest, tco, option} of table.rows) {
+      expect(sum(cash) + rest).toBe(tco);
+      expect(Math.abs(sum(cash) - 0.92 * option.money.total)).toBeLessThan(2);
+    }
+    const {rows} = select("Existing hosts", "New servers");
+    expect(rows.map(({restLabel}) => restLabel)).toEqual(["Depreciation", ""]);
+  });
+
+  test("starts with this plan and one cloud", () => {
+    expect(listDefaultRows(table).map(({option}) => option.book === "onprem" && option.name)).toEqual([
+      "New servers",
+      false
+    ]);
+  });
+
+  test("gives a verdict and a slide for the chosen rows only", () => {
+    const chosen = select("Existing hosts", "AWS (on demand)");
+    const [hosts = 0, cloud = 0] = chosen.rows.map(({tco}) => tco);
+    const verdict = `Existing hosts cost €${(cloud - hosts).toLocaleString("en-US")} less than AWS (on demand) over 3 years`;
+    expect(describeHostingVerdict(chosen)).toBe(verdict);
+
+    const svg = renderHostingSvg(chosen);
+    for (const text of [verdict, "Control plane", "stay on Nutanix", "licenses", "the link to the cloud"])
+      expect(svg).toContain(text);
+    expect(svg).not.toMatch(/Google|New servers|switches/);
+  });
+});
