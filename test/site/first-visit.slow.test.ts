@@ -180,7 +180,7 @@ describe("Plan your fleet", () => {
     await dialog(page).getByRole("button", {name: "New servers"}).click();
     await select(page, "Runs on").selectOption("aws");
     await select(page, "Regions").selectOption("2");
-    const hardware = dialog(page).locator(".segmented").getByRole("button");
+    const hardware = dialog(page).getByRole("group", {name: "Hardware options"}).getByRole("button");
     expect(await hardware.allTextContents()).toEqual(["New cloud instances", "A running cluster"]);
 
     await button(page, "Show my plan").click();

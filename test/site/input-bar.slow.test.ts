@@ -23,7 +23,6 @@ describe("the input bar", () => {
     const monthly = figure(page, "Monthly (OpEx)").locator(".number");
     const before = await monthly.textContent();
     expect(await page.locator(".zones").first().locator("span").allTextContents()).toEqual([
-      expect.stringMatching(/^2?$/),
       "3",
       "6 management clusters"
     ]);

@@ -133,7 +133,10 @@ function checkFleetGrowth({scenario}: CheckedPlan, catalog: Catalog): Notice[] {
     const isSet = growthPercent !== "auto" || clustersPercent !== "auto" || mode !== "compound";
     const field = growthPercent !== "auto" ? "growthPercent" : mode === "compound" ? "clustersPercent" : "mode";
     const params = {setting: scenarioFields[field].label, value: scenario[field], profileGrowth};
-    return coversFleet && isSet ? [createNotice(catalog, "growth-not-used/profiles", params, {field})] : [];
+    return [
+      ...(coversFleet && isSet ? [createNotice(catalog, "growth-not-used/profiles", params, {field})] : []),
+      ...(scenario.targetDate === "none" ? [] : [createNotice(catalog, "growth-not-used/date", {})])
+    ];
   }
 
   // A profile with an annual rate has no known final size, because that depends on the forecast's dates.

@@ -141,12 +141,13 @@ function addGrowth(
   count: number,
   {scenario, events, settings}: GrowthForecastInputs
 ): ModelValue {
+  const milestoneSetting = scenario.to === "none" ? "milestones" : "to";
   const setting = events.length
     ? "growthEvents"
     : scenario.profileGrowth.length
       ? "profileGrowth"
       : settings.mode === "milestones"
-        ? "milestones"
+        ? milestoneSetting
         : "mode";
   const added = cite(setting, count - getValue(today), unit, "Growth in the forecast");
   return figure(label, unit)`{today}${today} + {growth}${added}`;

@@ -354,7 +354,7 @@ function growthNotices(
     (event) => !growth.events.some(({date}) => date === event.date)
   );
 
-  const byMilestones = settings.mode === "milestones";
+  const byMilestones = settings.mode === "milestones" && scenario.to === "none";
   const candidates = [
     ["bounded", "mode", formatMonth(months.find(isClamped))],
     [

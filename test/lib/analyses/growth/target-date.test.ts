@@ -2,6 +2,8 @@ import {describe, expect, test} from "vitest";
 import {projectMonthlyFleets} from "../../../../src/lib/analyses/growth/growth-path.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {completeScenario} from "../../../../src/lib/inputs/scenario/scenario.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {catalog} from "../../../support/library.js";
 
 const project = (input: ScenarioInput) =>
@@ -20,6 +22,12 @@ describe("a growth target", () => {
   test("ends the forecast if its date is the end date", () => {
     const months = project({by: "2028-01-01"});
     expect([months.length, months.at(-1)]).toEqual([13, 465]);
+  });
+
+  test("has a warning if only its date is set", () => {
+    const list = (input: ScenarioInput) => listNotices(plan({targetDate: "2028-01-01", ...input}, catalog));
+    expect(list({}).map(({field}) => field)).toContain("targetDate");
+    expect(list({to: 100}).map(({field}) => field)).not.toContain("targetDate");
   });
 
   test("does not replace today's fleet if its date has passed", () => {
