@@ -125,7 +125,7 @@
     missesRequirements: false
     failover:
       survive: management-cluster
-    decision: Approve $13,661 through December 2029 for the selected design on Nutanix without failover capacity, and reserve 44 vCPU, 176 GiB RAM and 1,020 GiB of disk (covers growth to December 2027). Payments are $6,487 of that amount, and the rest is depreciation.
+    decision: Approve $13,661 through December 2029 for the selected design on Nutanix without failover capacity, and reserve 44 vCPU, 176 GiB RAM and 1,020 GiB of disk (covers growth to December 2027). Payments are $6,487 of that amount, and the rest is depreciation of existing hosts.
     excludedCosts:
       - $50/month, amortized, for Prism Central VMs.
       - "Not estimated: workload clusters, licenses, software support and staff."
@@ -320,7 +320,7 @@
     - Use SSD storage with 500 IOPS and a WAL fsync p99 below 10 ms.
     - Set the quota to 8 GiB. The expected database size is 184.05 MB. You do not need to configure auto-compaction, because the API server compacts etcd every 5 minutes.
     - Your Prism Central instances must support 1,200 VMs in total. The BOM lists their sizes.
-    - "The plan needs these core controller settings: 100 QPS, and a concurrency of 10 for clusters and 10 for machines. The NKP installer does not set the flags that Cluster API v1.12 needs. If you raise QPS, keep burst at twice the QPS. Add resource requests and limits, because the upstream manifests define none."
+    - "The plan needs these core controller settings: 100 QPS, and a concurrency of 10 for clusters and 10 for machines. The NKP installer does not set the flags that Cluster API v1.12 needs. If you raise QPS, keep burst at twice the QPS. Lengthen the sync period if a controller cannot catch up within it. Add resource requests and limits, because the upstream manifests define none."
     - CAPX fails to start if it is given an unknown flag. Its only concurrency flag is --max-concurrent-reconciles.
     - Create 10 at a time, with a 300 s pause between batches, until you have 60 clusters. This takes 6 batches.
     - "Pause and investigate if any of these thresholds is exceeded: etcd database size of 6 GiB, reconcile p99 of 30 s, mutating request p99 of 1,000 ms, or queue depth of 50."
@@ -367,15 +367,16 @@
     - "look: Storage container IOPS (recommended minimum), 5,000 IOPS, undefined"
     - "look: AHV network IP addresses per management cluster, not specified, 3600"
   books:
-    - '{"name":"On-premises","book":"onprem","moves":"","changes":{},"isLeading":true}'
-    - '{"name":"AWS","book":"aws","moves":"The management plane moves to AWS; traffic is priced as if the whole fleet did","changes":{"priceBook":"aws"},"commitment":"on-demand","isLeading":true}'
-    - '{"name":"AWS","book":"aws","moves":"The management plane moves to AWS; traffic is priced as if the whole fleet did","changes":{"priceBook":"aws","commitment":"3yr"},"commitment":"3yr","isLeading":true}'
-    - '{"name":"Google Cloud","book":"gcp","moves":"The management plane moves to Google Cloud; traffic is priced as if the whole fleet did","changes":{"priceBook":"gcp"},"commitment":"on-demand","isLeading":true}'
-    - '{"name":"Google Cloud","book":"gcp","moves":"The management plane moves to Google Cloud; traffic is priced as if the whole fleet did","changes":{"priceBook":"gcp","commitment":"3yr"},"commitment":"3yr","isLeading":true}'
-    - '{"name":"Azure","book":"azure","moves":"The management plane moves to Azure; traffic is priced as if the whole fleet did","changes":{"priceBook":"azure"},"commitment":"on-demand","isLeading":true}'
-    - '{"name":"Azure","book":"azure","moves":"The management plane moves to Azure; traffic is priced as if the whole fleet did","changes":{"priceBook":"azure","commitment":"3yr"},"commitment":"3yr","isLeading":true}'
-    - '{"name":"Hetzner","book":"hetzner","moves":"The management plane moves to Hetzner; traffic is priced as if the whole fleet did","changes":{"priceBook":"hetzner"},"commitment":"on-demand","isLeading":false}'
-    - '{"name":"Oracle Cloud","book":"oci","moves":"The management plane moves to Oracle Cloud; traffic is priced as if the whole fleet did","changes":{"priceBook":"oci"},"commitment":"on-demand","isLeading":false}'
+    - '{"name":"Existing hosts","book":"onprem","moves":"","changes":{},"isLeading":true}'
+    - '{"name":"New servers","book":"onprem","moves":"The management plane moves to other hosts; workload clusters stay","changes":{"hosts":"new"},"isLeading":true}'
+    - '{"name":"AWS","book":"aws","moves":"The management plane moves to AWS; workload clusters stay","changes":{"priceBook":"aws"},"commitment":"on-demand","isLeading":true}'
+    - '{"name":"AWS","book":"aws","moves":"The management plane moves to AWS; workload clusters stay","changes":{"priceBook":"aws","commitment":"3yr"},"commitment":"3yr","isLeading":true}'
+    - '{"name":"Google Cloud","book":"gcp","moves":"The management plane moves to Google Cloud; workload clusters stay","changes":{"priceBook":"gcp"},"commitment":"on-demand","isLeading":true}'
+    - '{"name":"Google Cloud","book":"gcp","moves":"The management plane moves to Google Cloud; workload clusters stay","changes":{"priceBook":"gcp","commitment":"3yr"},"commitment":"3yr","isLeading":true}'
+    - '{"name":"Azure","book":"azure","moves":"The management plane moves to Azure; workload clusters stay","changes":{"priceBook":"azure"},"commitment":"on-demand","isLeading":true}'
+    - '{"name":"Azure","book":"azure","moves":"The management plane moves to Azure; workload clusters stay","changes":{"priceBook":"azure","commitment":"3yr"},"commitment":"3yr","isLeading":true}'
+    - '{"name":"Hetzner","book":"hetzner","moves":"The management plane moves to Hetzner; workload clusters stay","changes":{"priceBook":"hetzner"},"commitment":"on-demand","isLeading":false}'
+    - '{"name":"Oracle Cloud","book":"oci","moves":"The management plane moves to Oracle Cloud; workload clusters stay","changes":{"priceBook":"oci"},"commitment":"on-demand","isLeading":false}'
   next: 2
   workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 700 clusters in two regions of AWS:
@@ -412,15 +413,15 @@
         money:
           atStart: 0
           ownAtStart: 0
-          eachMonth: 2814.7
+          eachMonth: 2820.3
           lastMonth: 5067.1
-          amortizedMonthly: 2814.7
+          amortizedMonthly: 2820.3
           ownEachMonth: 0
-          allMonths: 144190
+          allMonths: 144230
           later: 0
-          total: 144190
+          total: 144230
           depreciation: 0
-          tco: 144190
+          tco: 144230
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -455,17 +456,17 @@
           atStart: 0
           ownAtStart: 0
           eachMonth: 3367.5
-          lastMonth: 5334.4
+          lastMonth: 5336.5
           amortizedMonthly: 3367.5
           firstPeriod:
             monthly: 4719.9
             amortized: 4719.9
           ownEachMonth: 0
-          allMonths: 177540
+          allMonths: 177600
           later: 0
-          total: 177540
+          total: 177600
           depreciation: 0
-          tco: 177540
+          tco: 177600
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -496,15 +497,15 @@
         money:
           atStart: 0
           ownAtStart: 0
-          eachMonth: 5866.3
-          lastMonth: 12499
-          amortizedMonthly: 5866.3
+          eachMonth: 5878.1
+          lastMonth: 12501
+          amortizedMonthly: 5878.1
           ownEachMonth: 0
-          allMonths: 338820
+          allMonths: 338950
           later: 0
-          total: 338820
+          total: 338950
           depreciation: 0
-          tco: 338820
+          tco: 338950
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -541,17 +542,17 @@
           atStart: 0
           ownAtStart: 0
           eachMonth: 4038.6
-          lastMonth: 6139.7
+          lastMonth: 6141.7
           amortizedMonthly: 4038.6
           firstPeriod:
             monthly: 5391
             amortized: 5391
           ownEachMonth: 0
-          allMonths: 204920
+          allMonths: 204980
           later: 0
-          total: 204920
+          total: 204980
           depreciation: 0
-          tco: 204920
+          tco: 204980
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -581,15 +582,15 @@
     selected: 1
     fleet: 700 workload clusters with 14,000 machines in 2 regions
     warnings:
-      - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters. With “Regional with failover” (+$2,498/month; +$161,280 in 3-year TCO, including growth), the others take over in about 64 min without new hardware, and also have the capacity for a lost region.
+      - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters. With “Regional with failover” (+$2,510/month; +$161,351 in 3-year TCO, including growth), the others take over in about 64 min without new hardware, and also have the capacity for a lost region.
     missesRequirements: false
     failover:
       survive: region
-    decision: Approve $177,538 through December 2029 for the selected design on AWS without failover capacity.
+    decision: Approve $177,599 through December 2029 for the selected design on AWS without failover capacity.
     excludedCosts:
       - "Not estimated: workload clusters, licenses, software support and staff."
     risks:
-      - The fleet may not follow the forecast. The TCO assumes 1,210 clusters by December 2029, when the amortized cost is $1,967/month higher.
+      - The fleet may not follow the forecast. The TCO assumes 1,210 clusters by December 2029, when the amortized cost is $1,969/month higher.
       - Estimated prices account for $377/month, or 11% of the amortized cost. Get quotes before you order.
       - The load is estimated from benchmarks. Sizing determines $3,311/month, or 98% of the amortized cost. Confirm it with a scale test.
     openIssues:
@@ -768,7 +769,7 @@
             isDefault: true
     prices:
       - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices. Price dates: July 2024 to July 2026 (some sources give no date)."
-    recommendation: "Option B is selected: 2 management clusters in 2 regions, with a 3-year TCO of $177,538. Today's fleet is 700 workload clusters with 14,000 machines in 2 regions. Option A's 3-year TCO is $33,345 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option A, a region failure affects 100% of the fleet instead of 50%. Option C's 3-year TCO is $161,280 higher. Unlike the selected option, it has failover capacity. Option D's 3-year TCO is $27,379 higher."
+    recommendation: "Option B is selected: 2 management clusters in 2 regions, with a 3-year TCO of $177,599. Today's fleet is 700 workload clusters with 14,000 machines in 2 regions. Option A's 3-year TCO is $33,373 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option A, a region failure affects 100% of the fleet instead of 50%. Option C's 3-year TCO is $161,351 higher. Unlike the selected option, it has failover capacity. Option D's 3-year TCO is $27,378 higher."
   failure:
     - If a management cluster fails, recovery requires more hardware. If a zone or a region fails, the remaining hardware can manage the surviving clusters.
     - No outage, but a shortfall of 8 vCPU at full load
@@ -821,15 +822,16 @@
     - "look: Security groups per network interface, 5 groups, undefined"
     - "look: Prefix delegation, not specified, undefined"
   books:
-    - '{"name":"On-premises","book":"onprem","moves":"The management plane moves on-premises; traffic is priced as if the whole fleet did","changes":{"priceBook":"onprem"},"isLeading":true}'
+    - '{"name":"Existing hosts","book":"onprem","moves":"The management plane moves on-premises; workload clusters stay","changes":{"priceBook":"onprem","hosts":"existing"},"isLeading":true}'
+    - '{"name":"New servers","book":"onprem","moves":"The management plane moves on-premises; workload clusters stay","changes":{"priceBook":"onprem"},"isLeading":true}'
     - '{"name":"AWS","book":"aws","moves":"","changes":{},"commitment":"on-demand","isLeading":true}'
     - '{"name":"AWS","book":"aws","moves":"","changes":{"commitment":"3yr"},"commitment":"3yr","isLeading":true}'
-    - '{"name":"Google Cloud","book":"gcp","moves":"The management plane moves to Google Cloud; traffic is priced as if the whole fleet did","changes":{"priceBook":"gcp","regions":[{"name":"us-east-1","share":0.5,"priceRegion":"us-east4"},{"name":"eu-west-1","share":0.5,"priceRegion":"europe-west1"}]},"commitment":"on-demand","isLeading":true}'
-    - '{"name":"Google Cloud","book":"gcp","moves":"The management plane moves to Google Cloud; traffic is priced as if the whole fleet did","changes":{"priceBook":"gcp","regions":[{"name":"us-east-1","share":0.5,"priceRegion":"us-east4"},{"name":"eu-west-1","share":0.5,"priceRegion":"europe-west1"}],"commitment":"3yr"},"commitment":"3yr","isLeading":true}'
-    - '{"name":"Azure","book":"azure","moves":"The management plane moves to Azure; traffic is priced as if the whole fleet did","changes":{"priceBook":"azure","regions":[{"name":"us-east-1","share":0.5,"priceRegion":"eastus"},{"name":"eu-west-1","share":0.5,"priceRegion":"northeurope"}]},"commitment":"on-demand","isLeading":true}'
-    - '{"name":"Azure","book":"azure","moves":"The management plane moves to Azure; traffic is priced as if the whole fleet did","changes":{"priceBook":"azure","regions":[{"name":"us-east-1","share":0.5,"priceRegion":"eastus"},{"name":"eu-west-1","share":0.5,"priceRegion":"northeurope"}],"commitment":"3yr"},"commitment":"3yr","isLeading":true}'
-    - '{"name":"Hetzner","book":"hetzner","moves":"The management plane moves to Hetzner; traffic is priced as if the whole fleet did","changes":{"priceBook":"hetzner","regions":[{"name":"us-east-1","share":0.5,"priceRegion":"ash"},{"name":"eu-west-1","share":0.5,"priceRegion":"nbg1"}]},"commitment":"on-demand","isLeading":false}'
-    - '{"name":"Oracle Cloud","book":"oci","moves":"The management plane moves to Oracle Cloud; traffic is priced as if the whole fleet did","changes":{"priceBook":"oci","regions":[{"name":"us-east-1","share":0.5,"priceRegion":"us-ashburn-1"},{"name":"eu-west-1","share":0.5,"priceRegion":"uk-london-1"}]},"commitment":"on-demand","isLeading":false}'
+    - '{"name":"Google Cloud","book":"gcp","moves":"The management plane moves to Google Cloud; workload clusters stay","changes":{"priceBook":"gcp","regions":[{"name":"us-east-1","share":0.5,"priceRegion":"us-east4"},{"name":"eu-west-1","share":0.5,"priceRegion":"europe-west1"}]},"commitment":"on-demand","isLeading":true}'
+    - '{"name":"Google Cloud","book":"gcp","moves":"The management plane moves to Google Cloud; workload clusters stay","changes":{"priceBook":"gcp","regions":[{"name":"us-east-1","share":0.5,"priceRegion":"us-east4"},{"name":"eu-west-1","share":0.5,"priceRegion":"europe-west1"}],"commitment":"3yr"},"commitment":"3yr","isLeading":true}'
+    - '{"name":"Azure","book":"azure","moves":"The management plane moves to Azure; workload clusters stay","changes":{"priceBook":"azure","regions":[{"name":"us-east-1","share":0.5,"priceRegion":"eastus"},{"name":"eu-west-1","share":0.5,"priceRegion":"northeurope"}]},"commitment":"on-demand","isLeading":true}'
+    - '{"name":"Azure","book":"azure","moves":"The management plane moves to Azure; workload clusters stay","changes":{"priceBook":"azure","regions":[{"name":"us-east-1","share":0.5,"priceRegion":"eastus"},{"name":"eu-west-1","share":0.5,"priceRegion":"northeurope"}],"commitment":"3yr"},"commitment":"3yr","isLeading":true}'
+    - '{"name":"Hetzner","book":"hetzner","moves":"The management plane moves to Hetzner; workload clusters stay","changes":{"priceBook":"hetzner","regions":[{"name":"us-east-1","share":0.5,"priceRegion":"ash"},{"name":"eu-west-1","share":0.5,"priceRegion":"nbg1"}]},"commitment":"on-demand","isLeading":false}'
+    - '{"name":"Oracle Cloud","book":"oci","moves":"The management plane moves to Oracle Cloud; workload clusters stay","changes":{"priceBook":"oci","regions":[{"name":"us-east-1","share":0.5,"priceRegion":"us-ashburn-1"},{"name":"eu-west-1","share":0.5,"priceRegion":"uk-london-1"}]},"commitment":"on-demand","isLeading":false}'
   next: 4
   workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 150 hosted control planes:
@@ -1231,15 +1233,16 @@
     - The Limits page shows the next bottleneck.
   limits: []
   books:
-    - '{"name":"On-premises","book":"onprem","moves":"The management plane moves on-premises; traffic is priced as if the whole fleet did","changes":{"priceBook":"onprem"},"isLeading":true}'
-    - '{"name":"AWS","book":"aws","moves":"The management plane moves to AWS; traffic is priced as if the whole fleet did","changes":{"priceBook":"aws"},"commitment":"on-demand","isLeading":true}'
-    - '{"name":"AWS","book":"aws","moves":"The management plane moves to AWS; traffic is priced as if the whole fleet did","changes":{"priceBook":"aws","commitment":"3yr"},"commitment":"3yr","isLeading":true}'
-    - '{"name":"Google Cloud","book":"gcp","moves":"The management plane moves to Google Cloud; traffic is priced as if the whole fleet did","changes":{"priceBook":"gcp"},"commitment":"on-demand","isLeading":true}'
-    - '{"name":"Google Cloud","book":"gcp","moves":"The management plane moves to Google Cloud; traffic is priced as if the whole fleet did","changes":{"priceBook":"gcp","commitment":"3yr"},"commitment":"3yr","isLeading":true}'
+    - '{"name":"Existing hosts","book":"onprem","moves":"The management plane moves on-premises; workload clusters stay","changes":{"priceBook":"onprem","hosts":"existing"},"isLeading":true}'
+    - '{"name":"New servers","book":"onprem","moves":"The management plane moves on-premises; workload clusters stay","changes":{"priceBook":"onprem"},"isLeading":true}'
+    - '{"name":"AWS","book":"aws","moves":"The management plane moves to AWS; workload clusters stay","changes":{"priceBook":"aws"},"commitment":"on-demand","isLeading":true}'
+    - '{"name":"AWS","book":"aws","moves":"The management plane moves to AWS; workload clusters stay","changes":{"priceBook":"aws","commitment":"3yr"},"commitment":"3yr","isLeading":true}'
+    - '{"name":"Google Cloud","book":"gcp","moves":"The management plane moves to Google Cloud; workload clusters stay","changes":{"priceBook":"gcp"},"commitment":"on-demand","isLeading":true}'
+    - '{"name":"Google Cloud","book":"gcp","moves":"The management plane moves to Google Cloud; workload clusters stay","changes":{"priceBook":"gcp","commitment":"3yr"},"commitment":"3yr","isLeading":true}'
     - '{"name":"Azure","book":"azure","moves":"","changes":{},"commitment":"on-demand","isLeading":true}'
     - '{"name":"Azure","book":"azure","moves":"","changes":{"commitment":"3yr"},"commitment":"3yr","isLeading":true}'
-    - '{"name":"Hetzner","book":"hetzner","moves":"The management plane moves to Hetzner; traffic is priced as if the whole fleet did","changes":{"priceBook":"hetzner"},"commitment":"on-demand","isLeading":false}'
-    - '{"name":"Oracle Cloud","book":"oci","moves":"The management plane moves to Oracle Cloud; traffic is priced as if the whole fleet did","changes":{"priceBook":"oci"},"commitment":"on-demand","isLeading":false}'
+    - '{"name":"Hetzner","book":"hetzner","moves":"The management plane moves to Hetzner; workload clusters stay","changes":{"priceBook":"hetzner"},"commitment":"on-demand","isLeading":false}'
+    - '{"name":"Oracle Cloud","book":"oci","moves":"The management plane moves to Oracle Cloud; workload clusters stay","changes":{"priceBook":"oci"},"commitment":"on-demand","isLeading":false}'
   next: 2
   workload: "A cluster with 6 nodes is well within all limits. With 180 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /21 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 measured: "Typical error: 3.5% on our benchmarks, 19% on third-party measurements. The worst prediction is 3× too low on our benchmarks, and 38× too low on third-party measurements. The predicted range misses 2 of our 432 measurements that have one, and 10 of 70 from third parties."
