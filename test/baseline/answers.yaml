@@ -367,7 +367,8 @@
     - "look: Storage container IOPS (recommended minimum), 5,000 IOPS, undefined"
     - "look: AHV network IP addresses per management cluster, not specified, 3600"
   books:
-    - '{"name":"On-premises","book":"onprem","moves":"","changes":{},"isLeading":true}'
+    - '{"name":"Existing hosts","book":"onprem","moves":"","changes":{},"isLeading":true}'
+    - '{"name":"New servers","book":"onprem","moves":"The management plane moves to other hosts; workload clusters stay","changes":{"hosts":"new"},"isLeading":true}'
     - '{"name":"AWS","book":"aws","moves":"The management plane moves to AWS; workload clusters stay","changes":{"priceBook":"aws"},"commitment":"on-demand","isLeading":true}'
     - '{"name":"AWS","book":"aws","moves":"The management plane moves to AWS; workload clusters stay","changes":{"priceBook":"aws","commitment":"3yr"},"commitment":"3yr","isLeading":true}'
     - '{"name":"Google Cloud","book":"gcp","moves":"The management plane moves to Google Cloud; workload clusters stay","changes":{"priceBook":"gcp"},"commitment":"on-demand","isLeading":true}'
@@ -821,7 +822,8 @@
     - "look: Security groups per network interface, 5 groups, undefined"
     - "look: Prefix delegation, not specified, undefined"
   books:
-    - '{"name":"On-premises","book":"onprem","moves":"The management plane moves on-premises; workload clusters stay","changes":{"priceBook":"onprem"},"isLeading":true}'
+    - '{"name":"Existing hosts","book":"onprem","moves":"The management plane moves on-premises; workload clusters stay","changes":{"priceBook":"onprem","hosts":"existing"},"isLeading":true}'
+    - '{"name":"New servers","book":"onprem","moves":"The management plane moves on-premises; workload clusters stay","changes":{"priceBook":"onprem"},"isLeading":true}'
     - '{"name":"AWS","book":"aws","moves":"","changes":{},"commitment":"on-demand","isLeading":true}'
     - '{"name":"AWS","book":"aws","moves":"","changes":{"commitment":"3yr"},"commitment":"3yr","isLeading":true}'
     - '{"name":"Google Cloud","book":"gcp","moves":"The management plane moves to Google Cloud; workload clusters stay","changes":{"priceBook":"gcp","regions":[{"name":"us-east-1","share":0.5,"priceRegion":"us-east4"},{"name":"eu-west-1","share":0.5,"priceRegion":"europe-west1"}]},"commitment":"on-demand","isLeading":true}'
@@ -1231,7 +1233,8 @@
     - The Limits page shows the next bottleneck.
   limits: []
   books:
-    - '{"name":"On-premises","book":"onprem","moves":"The management plane moves on-premises; workload clusters stay","changes":{"priceBook":"onprem"},"isLeading":true}'
+    - '{"name":"Existing hosts","book":"onprem","moves":"The management plane moves on-premises; workload clusters stay","changes":{"priceBook":"onprem","hosts":"existing"},"isLeading":true}'
+    - '{"name":"New servers","book":"onprem","moves":"The management plane moves on-premises; workload clusters stay","changes":{"priceBook":"onprem"},"isLeading":true}'
     - '{"name":"AWS","book":"aws","moves":"The management plane moves to AWS; workload clusters stay","changes":{"priceBook":"aws"},"commitment":"on-demand","isLeading":true}'
     - '{"name":"AWS","book":"aws","moves":"The management plane moves to AWS; workload clusters stay","changes":{"priceBook":"aws","commitment":"3yr"},"commitment":"3yr","isLeading":true}'
     - '{"name":"Google Cloud","book":"gcp","moves":"The management plane moves to Google Cloud; workload clusters stay","changes":{"priceBook":"gcp"},"commitment":"on-demand","isLeading":true}'
