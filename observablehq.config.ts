@@ -1,10 +1,18 @@
 // Configures Observable Framework: the site's pages, header, footer and heading layout.
 
 import {basename} from "node:path";
+import type {PageCode} from "@observablehq/framework/dist/markdown.js";
+import {describeUnavailableImport} from "./scripts/check-imports.js";
+import {prepareFrameworkCommand} from "./scripts/framework-commands.js";
 import {importFromBundle} from "./scripts/page-imports.js";
+import {WORKBOOK_SCRIPT} from "./scripts/page-packages.js";
 import {type RewriteStep, replaceOrThrow} from "./scripts/rewrite.js";
+import {isBuiltInPage, listOwnPages} from "./src/data/own-pages.js";
+import {escapeHtml} from "./src/lib/common/text/html.js";
 import {movedPages} from "./src/navigation/moved.js";
 import {findPageByUrl, type SitePage, sitePages} from "./src/navigation/pages.js";
+
+await prepareFrameworkCommand();
 
 const icon =
   "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'%3E%3Cpath d='M1 15V9h4v6zM6 15V5h4v10zM11 15V1h4v14z' fill='%233b5bdb'/%3E%3C/svg%3E";
@@ -17,9 +25,11 @@ const fileProtocolScript = `if (location.protocol === "file:") addEventListener(
   main.setAttribute("aria-busy", "false");
 });`;
 
+const ownPageHead = `\n<link rel="stylesheet" href="/style/own-page.css">\n${WORKBOOK_SCRIPT}`;
+
 export default {
   root: "src",
-  output: "dist",
+  output: process.env.HEADROOM_STAGING ?? "dist",
   pages: sitePages.map(({path, title}) => ({path: `/${path}`, name: title})),
   dynamicPaths: [
     ...Object.keys(movedPages).map((page) => `/pages/${page}`),
@@ -35,17 +45,25 @@ export default {
   pager: false,
   preserveExtension: true, // Links then work on any web server, including one that does not add .html.
   globalStylesheets: [],
-  head: ({path}: {path: string}) => `<title>${formatDocumentTitle(findPageByUrl(path))}</title>
+  head: ({path}: {path: string}) => `<title>${escapeHtml(formatDocumentTitle(findPage(path)))}</title>
 <meta name="referrer" content="strict-origin">
 <link rel="icon" href="${icon}">
 <script>document.documentElement.lang = "en"; document.querySelector("meta[name=viewport]").content = "width=device-width, initial-scale=1";</script>
 <script>${fileProtocolScript}</script>
 <link rel="preload" as="fetch" href="/data/catalog.json" crossorigin>
-<script type="module" src="/bundle/site.js"></script>`,
-  header: ({path}: {path: string}) => renderHeader(findPageByUrl(path)),
-  markdownIt: (markdown: MarkdownIt) => groupPageHeading(useBundles(markdown)),
+<script type="module" src="/bundle/site.js"></script>${isOwnPage(path) ? ownPageHead : ""}`,
+  header: ({path}: {path: string}) => renderHeader(findPage(path)),
+  markdownIt: (markdown: MarkdownIt) => checkOwnImports(groupPageHeading(useBundles(markdown))),
   footer: `<a href="/pages/measurements">Sources and methodology</a>. Headroom is an independent project, not affiliated with or endorsed by Nutanix, Inc. Nutanix, NKP, Prism and AHV are trademarks of Nutanix, Inc., used only to identify its products.`
 };
+
+function isOwnPage(path: string): boolean {
+  return !isBuiltInPage(path) && !Object.hasOwn(movedPages, basename(path));
+}
+
+function findPage(path: string): SitePage {
+  return listOwnPages().find((page) => `/${page.path}` === path) ?? findPageByUrl(path);
+}
 
 function formatDocumentTitle({path, title}: SitePage): string {
   return path ? `${title} | Headroom` : "Headroom";
@@ -55,9 +73,12 @@ function formatDocumentTitle({path, title}: SitePage): string {
 function renderHeader(current: SitePage): string {
   const markCurrent = (path: string) => (path === current.path ? ' aria-current="page"' : "");
   const renderLinks = (menu: SitePage["menu"]) =>
-    sitePages
+    [...sitePages, ...listOwnPages()]
       .filter((page) => page.menu === menu)
-      .map(({path, title, question}) => `<a href="/${path}" title="${question}"${markCurrent(path)}>${title}</a>`)
+      .map(
+        ({path, title, question}) =>
+          `<a href="/${encodeURI(path)}" title="${escapeHtml(question)}"${markCurrent(path)}>${escapeHtml(title)}</a>`
+      )
       .join("");
   const more = `<details class="more"><summary${current.menu === "more" ? ' aria-current="true"' : ""}>More</summary><div>${renderLinks("more")}</div></details>`;
 
@@ -76,15 +97,22 @@ const headingPlaceholder: RewriteStep = {purpose: "label a heading that is loadi
 /** Framework marks the place of each cell with a comment that starts like this. */
 const CELL_MARKER = "<!--:";
 
-interface MarkdownIt {
-  parse(source: string, page: {readonly path: string}): unknown;
-  readonly renderer: {render(tokens: unknown, options: unknown, page: {readonly path: string}): string};
+/** The state that Framework passes to the Markdown parser. Rendering a page adds its cells to `code`. */
+interface PageContext {
+  readonly path: string;
+  readonly code: PageCode[];
 }
 
-/** Extends the Markdown parser to load each page's imports from its bundle. */
+interface MarkdownIt {
+  parse(source: string, page: PageContext): unknown;
+  readonly renderer: {render(tokens: unknown, options: unknown, page: PageContext): string};
+}
+
+/** Extends the Markdown parser to load each built-in page's imports from its bundle. */
 function useBundles(markdown: MarkdownIt): MarkdownIt {
   const parse = markdown.parse.bind(markdown);
   markdown.parse = (source, page) => {
+    if (isOwnPage(page.path)) return parse(source, page);
     const isMoved = Object.hasOwn(movedPages, basename(page.path));
     return parse(importFromBundle(source, isMoved ? "[old]" : page.path), page);
   };
@@ -98,12 +126,31 @@ function useBundles(markdown: MarkdownIt): MarkdownIt {
 function groupPageHeading<Markdown extends MarkdownIt>(markdown: Markdown): Markdown {
   const {renderer} = markdown;
   const render = renderer.render.bind(renderer);
-  renderer.render = (tokens, options, page) =>
-    replaceOrThrow(pageHeading, render(tokens, options, page), (headingHtml) => {
+  renderer.render = (tokens, options, page) => {
+    const html = render(tokens, options, page);
+    if (isOwnPage(page.path)) return html;
+
+    return replaceOrThrow(pageHeading, html, (headingHtml) => {
       const labeled = headingHtml.includes(CELL_MARKER)
         ? replaceOrThrow(headingPlaceholder, headingHtml, (tag) => `${tag}Calculating…`)
         : headingHtml;
       return `<div class="answer">${labeled}</div>\n`;
     });
+  };
+  return markdown;
+}
+
+/** Extends the Markdown renderer to replace an added page with an error if it imports an unavailable package. */
+function checkOwnImports(markdown: MarkdownIt): MarkdownIt {
+  const {renderer} = markdown;
+  const render = renderer.render.bind(renderer);
+  renderer.render = (tokens, options, page) => {
+    const html = render(tokens, options, page);
+    const problem = isOwnPage(page.path) && describeUnavailableImport(page.code, page.path);
+    if (!problem) return html;
+
+    page.code.length = 0;
+    return `<div class="observablehq--inspect observablehq--error">${escapeHtml(problem)}</div>`;
+  };
   return markdown;
 }

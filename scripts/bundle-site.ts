@@ -3,6 +3,7 @@
 
 import {readdirSync, readFileSync} from "node:fs";
 import {type BuildOptions, build, type Plugin, watch} from "rolldown";
+import {isBuiltInPage} from "../src/data/own-pages.js";
 import {listPackages} from "./licenses.js";
 import {generateEntry, getBundleName} from "./page-imports.js";
 
@@ -32,10 +33,14 @@ function getOptions(isRelease: boolean): BuildOptions {
   const pages = ["src/index.md", ...readdirSync("src/pages").map((file) => `src/pages/${file}`)];
   return {
     input: {
-      ...Object.fromEntries(pages.filter((file) => file.endsWith(".md")).map((page) => [getBundleName(page), page])),
+      ...Object.fromEntries(
+        pages.filter((file) => file.endsWith(".md") && isBuiltInPage(file)).map((page) => [getBundleName(page), page])
+      ),
+      "page-workbook": "src/components/workbook/index.ts",
       site: "src/components/site.ts",
       "start-workers": "src/components/workers/start-workers.ts",
-      "workers/draws-worker": "src/components/workers/draws-worker.ts"
+      "workers/draws-worker": "src/components/workers/draws-worker.ts",
+      "workers/rows-worker": "src/components/workers/rows-worker.ts"
     },
     external: /^observablehq:/,
     preserveEntrySignatures: "allow-extension",

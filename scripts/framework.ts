@@ -5,9 +5,9 @@ import {dirname, join, resolve} from "node:path";
 import {pathToFileURL} from "node:url";
 import {priceBookIds} from "../src/lib/inputs/catalog/price-books.js";
 
-const cache = "src/.observablehq/cache";
+export const FRAMEWORK_CACHE = "src/.observablehq/cache";
 
-/** Framework has built-in support for these libraries. The site does not load any of them that way. */
+/** Framework has built-in support for these libraries. scripts/page-packages.ts provides some of them. */
 const optionalLibraries = [
   ..."dot duckdb inputs mermaid plot sample-datasets sqlite tex".split(" ").map((name) => `@observablehq/${name}`),
   ..."@duckdb/duckdb-wasm apache-arrow arquero d3 d3-dsv echarts htl leaflet lodash mapbox-gl".split(" "),
@@ -19,10 +19,10 @@ const optionalLibraries = [
  * Framework asks the registry for the latest version of each one, used or not, unless a versioned directory exists.
  */
 export function prepareFrameworkCache(): void {
-  for (const folder of ["data", "schema", "pages", "_observablehq", "_import"]) {
-    rmSync(`${cache}/${folder}`, {recursive: true, force: true});
+  for (const folder of ["data", "schema", "pages", "_observablehq", "_import", "_npm"]) {
+    rmSync(`${FRAMEWORK_CACHE}/${folder}`, {recursive: true, force: true});
   }
-  for (const name of optionalLibraries) mkdirSync(`${cache}/_npm/${name}@0.0.0`, {recursive: true});
+  for (const name of optionalLibraries) mkdirSync(`${FRAMEWORK_CACHE}/_npm/${name}@0.0.0`, {recursive: true});
 }
 
 /** Loader output gets this fixed modification time, because Framework writes it into pages and hashed scripts. */
@@ -35,7 +35,7 @@ const FIXED_MODIFIED_TIME = new Date("2000-01-01T00:00:00Z");
 export async function runDataLoaders(): Promise<void> {
   for (const loader of [...findDataLoaders("src/data"), ...findDataLoaders("src/schema")])
     for (const book of loader.includes("[book]") ? priceBookIds : [""]) {
-      const output = loader.replace("src", cache).replace("[book]", book).slice(0, -".ts".length);
+      const output = loader.replace("src", FRAMEWORK_CACHE).replace("[book]", book).slice(0, -".ts".length);
       mkdirSync(dirname(output), {recursive: true});
       writeFileSync(output, await captureLoaderOutput(loader, book ? [`--book=${book}`] : []));
       utimesSync(output, FIXED_MODIFIED_TIME, FIXED_MODIFIED_TIME);

@@ -4,6 +4,7 @@ import {spawnSync} from "node:child_process";
 import {mkdirSync, mkdtempSync, rmSync, writeFileSync} from "node:fs";
 import {dirname, join} from "node:path";
 import {type Cell, createMarkdownIt, parseMarkdown} from "@observablehq/framework/dist/markdown.js";
+import {isBuiltInPage} from "../src/data/own-pages.js";
 
 /** Framework gives every page these names, and awaits or iterates each value that passes between cells. */
 const PRELUDE = `import {FileAttachment} from "observablehq:stdlib";
@@ -14,6 +15,11 @@ declare const Generators: {input: typeof view};
 declare const observable: {params: Record<string, string>};
 declare const width: number;
 declare const invalidation: Promise<void>;`;
+
+/** Only added pages may use the implicit imports, which would load a second Plot on a built-in page. */
+const IMPLICIT_IMPORTS = `declare const Plot: typeof import("@observablehq/plot");
+declare const aq: typeof import("arquero");
+declare const Inputs: {table(rows: Iterable<object>, options?: object): HTMLElement};`;
 
 /**
  * Type-checks pages and modules as if they were in src/, and returns the compiler's errors, or "" if there are none.
@@ -55,7 +61,11 @@ export function findTypeErrors(sources: Readonly<Record<string, string>>): strin
 
 function convertPageToModule(source: string, path: string): string {
   const {code} = parseMarkdown(source, {md: createMarkdownIt(), path: `/${path}`});
-  return [PRELUDE, ...code.map(({node}, index) => convertCell(node, `cell${index}`))].join("\n");
+  return [
+    PRELUDE,
+    isBuiltInPage(path) ? "" : IMPLICIT_IMPORTS,
+    ...code.map(({node}, index) => convertCell(node, `cell${index}`))
+  ].join("\n");
 }
 
 /** Wraps a cell in a function, and declares its imports and variables for the other cells. */

@@ -14,6 +14,7 @@ import {
   readHelpTemplate
 } from "./data/tables.js";
 import {escapeControlCharacters, getErrorMessage} from "./lib/common/text/parse.js";
+import type {SitePlan} from "./lib/inputs/scenario/site-plan.js";
 import type {ConfigFile} from "./operations/config/config-file.js";
 import {describeFileError} from "./system/file-failure.js";
 import {runSweepInParallel} from "./system/parallel-sweep.js";
@@ -55,7 +56,8 @@ async function main(args: readonly string[]): Promise<void> {
     readIfPresent: (directory, path) => readFileIfPresent(resolveUserPath(directory), path),
     listFiles: (path) => listFileNames(resolveUserPath(path))?.map((name) => join(path, name)),
     write: writeConfigFiles,
-    serve: async (address) => (await import("./system/serve-site.js")).serveSite(address),
+    serve: async (options) => (await import("./system/serve-site.js")).serveSite(options),
+    writeSite: writeTeamSite,
     runSweep: runSweepInParallel,
     today: new Date().toISOString().slice(0, 10),
     startProgress: (label) => startProgress(label, process.stderr),
@@ -81,6 +83,16 @@ async function main(args: readonly string[]): Promise<void> {
 function writeConfigFiles(directory: string, files: readonly ConfigFile[], force: boolean): string | undefined {
   try {
     return writeFilesToDirectory(resolveUserPath(directory), files, {force});
+  } catch (error) {
+    throw new Error(`--out ${directory}: ${describeFileError(error, "written")}`);
+  }
+}
+
+async function writeTeamSite(directory: string, plan: SitePlan | undefined, force: boolean): Promise<void> {
+  const source = (await import("./system/serve-site.js")).findSiteFolder();
+  const {writeSite} = await import("./system/write-site.js");
+  try {
+    writeSite(source, resolveUserPath(directory), plan, force);
   } catch (error) {
     throw new Error(`--out ${directory}: ${describeFileError(error, "written")}`);
   }

@@ -1,49 +1,35 @@
 // Defines the public API of the Headroom package, which plans a fleet with the built-in tables and price books.
 
 import {books, catalog} from "./data/embedded-tables.js";
-import {buildDesignReport} from "./lib/analyses/designs/report.js";
 import {explainPlanOrFailureValue} from "./lib/analyses/failure/failure.js";
-import {forecastGrowth} from "./lib/analyses/growth/forecast.js";
 import {defaultSimulationSettings} from "./lib/analyses/risk/parameters.js";
 import {type LimitRisk, simulateCostPercentiles, simulatePlanRisk} from "./lib/analyses/risk/risk.js";
 import type {Chance, Summary} from "./lib/analyses/risk/summary.js";
-import {MAX_SWEEP_SCENARIOS} from "./lib/analyses/sweep/grid.js";
 import {copyLazily} from "./lib/common/engine/lazy-copy.js";
 import {memoize} from "./lib/common/engine/memoize.js";
-import {parsePartialDate} from "./lib/common/text/dates.js";
-import {formatNumber} from "./lib/common/text/format.js";
 import {withPriceBooks} from "./lib/inputs/catalog/catalog-prices.js";
 import {type PriceBookId, priceBookIds} from "./lib/inputs/catalog/price-books.js";
 import type {Catalog} from "./lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "./lib/inputs/scenario/fields.js";
-import {validateScenario} from "./lib/inputs/scenario/file.js";
-import {mergeSettings} from "./lib/inputs/scenario/machine-ratio.js";
-import {
-  completeScenario,
-  type FieldValidationError,
-  formatFieldValidationError,
-  resolvePriceBookIds
-} from "./lib/inputs/scenario/scenario.js";
-import {expandShortForms, implyGrowthMode} from "./lib/inputs/scenario/short-forms.js";
+import {completeScenario, type FieldValidationError, resolvePriceBookIds} from "./lib/inputs/scenario/scenario.js";
 import type {Explanation} from "./lib/model/base/explanation.js";
 import {getOverridablePriceIds} from "./lib/model/cost/pricing.js";
 import {findFieldThatSpecifiesGrowth} from "./lib/model/fleet/projection.js";
 import {planBom} from "./lib/model/plan/bom-plan.js";
 import {plan as planFleet} from "./lib/model/plan/plan.js";
-import {type PreparedScenario, prepareScenario} from "./lib/model/plan/prepare.js";
+import type {PreparedScenario} from "./lib/model/plan/prepare.js";
 import {findUnusableHardwareChoice} from "./lib/model/plan/unusable-hardware.js";
 import {findUnknownQuotaName} from "./lib/notices/open-quotas.js";
-import {
-  type BomRow,
-  type DesignRow,
-  type ForecastRow,
-  type SweepRow,
-  toBomRows,
-  toDesignRows,
-  toForecastRows,
-  toSweepRow
-} from "./lib/outputs/notebook-rows.js";
+import type {BomRow, DesignRow, ForecastRow, SweepRow} from "./lib/outputs/notebook-rows.js";
 import {buildPlanFile, formatPlanJson, type PlanFile} from "./lib/outputs/plan.js";
+import {
+  listBomRows,
+  listDesignRows,
+  listForecastRows,
+  listSweepRows,
+  type RowSource,
+  readScenario
+} from "./lib/outputs/row-functions.js";
 
 /** Options for the functions that plan. */
 export interface PlanOptions {
@@ -95,7 +81,7 @@ export interface PlanRisk {
  * cost.month.plan; // The amortized monthly cost in USD.
  */
 export function plan(scenario: ScenarioInput = {}, options: PlanOptions = {}): PlanFile {
-  const {input, catalog: priced} = readScenario(scenario, options);
+  const {input, catalog: priced} = readScenario(source, scenario, options);
   requireToday(input, options);
   const file = buildPlanFile(planFleet(input, priced), priced, undefined, options.today);
   // Price the plan now, so that an error comes from this call and not from a later read.
@@ -115,7 +101,7 @@ export function plan(scenario: ScenarioInput = {}, options: PlanOptions = {}): P
  * planJson({clusters: 300, to: 500, by: "2028-12-01"}, {today: "2027-01-15"});
  */
 export function planJson(scenario: ScenarioInput = {}, options: PlanOptions = {}): string {
-  const {input, catalog: priced} = readScenario(scenario, options);
+  const {input, catalog: priced} = readScenario(source, scenario, options);
   requireToday(input, options);
   const planned = planFleet(input, priced);
   return formatPlanJson(planned, priced, simulateCostPercentiles(planned, priced), options.today);
@@ -133,7 +119,7 @@ export function planJson(scenario: ScenarioInput = {}, options: PlanOptions = {}
  * const {value, formula, terms} = explain({clusters: 300}, "bill.mc1-control-plane.vcpu.plan");
  */
 export function explain(scenario: ScenarioInput, path: string, options: PlanOptions = {}): Explanation {
-  const {input, catalog: priced} = readScenario(scenario, options);
+  const {input, catalog: priced} = readScenario(source, scenario, options);
   return explainPlanOrFailureValue(planBom(input, priced), priced, path);
 }
 
@@ -149,7 +135,7 @@ export function explain(scenario: ScenarioInput, path: string, options: PlanOpti
  * limits[0].over; // The probability that the closest limit is exceeded.
  */
 export function risk(scenario: ScenarioInput, options: RiskOptions = {}): PlanRisk {
-  const {input, catalog: priced} = readScenario(scenario, options);
+  const {input, catalog: priced} = readScenario(source, scenario, options);
   validateRiskOptions(options);
   const {today: _, ...settings} = options;
   const {draws, seed, results, limits, managementClusters} = simulatePlanRisk(input, priced, {
@@ -170,8 +156,7 @@ export function risk(scenario: ScenarioInput, options: RiskOptions = {}): PlanRi
  * aq.from(bom({clusters: 300})).groupby("tier").rollup({vcpu: aq.op.sum("vcpu")});
  */
 export function bom(scenario: ScenarioInput = {}, options: PlanOptions = {}): BomRow[] {
-  const {input, catalog: priced} = readScenario(scenario, options);
-  return toBomRows(planBom(input, priced), () => forecastGrowth(input, priced, resolveToday(options)));
+  return listBomRows(source, scenario, options);
 }
 
 /**
@@ -184,10 +169,7 @@ export function bom(scenario: ScenarioInput = {}, options: PlanOptions = {}): Bo
  * Plot.lineY(forecast({clusters: 300, clustersPercent: 40}), {x: "month", y: "amortizedMonthlyUsd"});
  */
 export function forecast(scenario: ScenarioInput = {}, options: PlanOptions = {}): ForecastRow[] {
-  const {input, catalog: priced} = readScenario(scenario, options);
-  if (input.mode === "milestones" && !input.milestones?.length)
-    throw new Error('milestones must have at least one entry if mode is "milestones"');
-  return toForecastRows(forecastGrowth(input, priced, resolveToday(options)));
+  return listForecastRows(source, scenario, options);
 }
 
 /**
@@ -201,8 +183,7 @@ export function forecast(scenario: ScenarioInput = {}, options: PlanOptions = {}
  * bom(best.scenario);
  */
 export function designs(scenario: ScenarioInput = {}, options: PlanOptions = {}): DesignRow[] {
-  const {input, catalog: priced} = readScenario(scenario, options);
-  return toDesignRows(buildDesignReport(input, priced, resolveToday(options)).designs);
+  return listDesignRows(source, scenario, options);
 }
 
 /**
@@ -220,34 +201,7 @@ export function sweep<Key extends keyof ScenarioInput>(
   scenario: ScenarioInput = {},
   options: PlanOptions = {}
 ): (SweepRow & Required<Pick<ScenarioInput, Exclude<Key, keyof SweepRow>>>)[] {
-  let combinations: object[] = [{}];
-  for (const [key, values] of Object.entries(axes)) {
-    if (!Array.isArray(values))
-      throw new Error(`axes.${key} must be an array of values, got ${JSON.stringify(values)}`);
-    if (combinations.length * values.length > MAX_SWEEP_SCENARIOS)
-      throw new Error(`axes must produce at most ${formatNumber(MAX_SWEEP_SCENARIOS)} scenarios`);
-    combinations = combinations.flatMap((others) => values.map((value) => ({...others, [key]: value})));
-  }
-
-  // A fixed input may suit only some combinations, such as an AWS quota in a sweep over providers.
-  const points = combinations.map((varied) => ({
-    varied,
-    ...loadScenario(mergeSettings(expandShortForms(scenario), expandShortForms({...varied})), options)
-  }));
-  const problems = points.flatMap((point) => findUnusableInput(point) ?? []);
-  const problem = problems.find(({field}) => problems.length === points.length || Object.hasOwn(axes, field));
-  if (problem) throw new Error(formatFieldValidationError(problem));
-
-  return points.map(({varied, input, catalog: priced}) => ({
-    ...(varied as Required<Pick<ScenarioInput, Key>>),
-    ...toSweepRow(planBom(input, priced))
-  }));
-}
-
-function resolveToday({today = new Date().toISOString().slice(0, 10)}: PlanOptions): string {
-  const parsed = parsePartialDate(String(today));
-  if ("date" in parsed && parsed.date === today && /^\d{4}-\d\d-\d\d$/.test(today)) return today;
-  throw new Error(`options.today must be a date such as 2027-01-31, got ${JSON.stringify(today)}`);
+  return listSweepRows(source, axes, scenario, options);
 }
 
 /** A plan file records its forecast's dates, so it does not take them from the clock. */
@@ -262,14 +216,6 @@ function validateRiskOptions({draws, seed}: RiskOptions): void {
     throw new Error(`options.draws must be a whole number of at least 1, such as 500, got ${draws}`);
   if (seed !== undefined && !Number.isFinite(seed))
     throw new Error(`options.seed must be a number, such as 1, got ${seed}`);
-}
-
-/** Validates and prepares a scenario. */
-function readScenario(scenario: ScenarioInput, options: PlanOptions): PreparedScenario {
-  const prepared = loadScenario(scenario, options);
-  const problem = findUnusableInput(prepared);
-  if (problem) throw new Error(formatFieldValidationError(problem));
-  return prepared;
 }
 
 /**
@@ -288,12 +234,6 @@ function findUnusableInput({input, catalog: priced}: PreparedScenario): FieldVal
   );
 }
 
-/** Validates the fields of a scenario, and loads its price books. */
-function loadScenario(scenario: ScenarioInput, options: PlanOptions): PreparedScenario {
-  const input = implyGrowthMode(validateScenario(scenario, catalog));
-  return prepareScenario(input, getPricedCatalog(...resolvePriceBookIds(input)), resolveToday(options));
-}
-
 /** Returns the same catalog for every call with the same price books, because the model keeps its caches per catalog. */
 const getPricedCatalog = memoize(
   (...ids: PriceBookId[]): Catalog =>
@@ -302,3 +242,10 @@ const getPricedCatalog = memoize(
       ids.map((id) => books[id])
     )
 );
+
+const source: RowSource = {
+  catalog,
+  getPricedCatalog: (input) => getPricedCatalog(...resolvePriceBookIds(input)),
+  getToday: () => new Date().toISOString().slice(0, 10),
+  findUnusableInput
+};

@@ -7,11 +7,13 @@ import type {DecodedTableText} from "../lib/common/text/files.js";
 import type {TableParseOptions} from "../lib/common/text/tables.js";
 import type {CloudWithPublicPriceList, PriceBook, PriceBookId} from "../lib/inputs/catalog/price-books.js";
 import type {OperationsTables} from "../lib/inputs/catalog/tables.js";
+import type {SitePlan} from "../lib/inputs/scenario/site-plan.js";
 import type {ConfigFile} from "../operations/config/config-file.js";
 import type {DeploymentConfigTables} from "../operations/config/tables.js";
 import type {HealthCheckDefinitions} from "../operations/health-check/tables.js";
 import type {ParameterSweepOutputLines} from "../system/parallel-sweep.js";
 import type {PriceListClient} from "../system/price-lists.js";
+import type {ServeOptions} from "../system/serve-site.js";
 import type {ParsedCommand} from "./arguments.js";
 import type {ExitCode} from "./exit-codes.js";
 
@@ -44,7 +46,9 @@ export interface CliEnvironment {
   /** Loads the queries, scripts and messages of the health check. */
   readonly loadHealthCheckTables: () => HealthCheckDefinitions;
   /** Serves the built site until the process exits, and returns its URL. */
-  readonly serve: (address: {readonly port: number; readonly host: string}) => Promise<string>;
+  readonly serve: (options: ServeOptions) => Promise<string>;
+  /** Copies the built site to a directory, which must be empty unless `force` is set. */
+  readonly writeSite: (directory: string, plan: SitePlan | undefined, force: boolean) => Promise<void>;
   readonly runSweep: ParameterSweepRunner;
   /** The current ISO date, in UTC. */
   readonly today: string;

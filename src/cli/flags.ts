@@ -23,7 +23,7 @@ import {suggestValue} from "./mistakes.js";
 import {SINGLE_FILE_COMMANDS} from "./out-file.js";
 
 export const cliCommandNames =
-  "plan compare designs layouts explain risk grow sweep config verify cluster prices serve".split(" ");
+  "plan compare designs layouts explain risk grow sweep config verify cluster prices serve site".split(" ");
 
 /** The definition of one flag: the commands that accept it, its parser and its help text. */
 export interface CliFlagDefinition<Value = unknown> {
@@ -70,7 +70,7 @@ const choiceFlag =
   };
 
 const formats = {
-  plan: ["json", "csv", "table", "bom", "order", "storage", "network"],
+  plan: ["json", "csv", "table", "bom", "order", "storage", "network", "scenario"],
   compare: ["table", "json", "csv", "markdown"],
   designs: ["table", "json", "csv"],
   layouts: ["table", "json"],
@@ -96,8 +96,8 @@ export const riskOutcomeChoices = ["month", "nodes", "vcpu", "memoryGiB", "stora
 const readDraws = (given: string) => unwrapParseResult(parseSimulationSetting("draws", given));
 const readSeed = (given: string) => unwrapParseResult(parseSimulationSetting("seed", given));
 
-const SINGLE_SCENARIO_COMMANDS = "plan designs layouts explain risk grow sweep config verify cluster serve";
-const OUT_COMMANDS = `${SINGLE_FILE_COMMANDS} config sweep prices`;
+const SINGLE_SCENARIO_COMMANDS = "plan designs layouts explain risk grow sweep config verify cluster serve site";
+const OUT_COMMANDS = `${SINGLE_FILE_COMMANDS} config sweep prices site`;
 const PRICED_COMMANDS = "plan compare designs layouts explain risk grow sweep";
 
 /**
@@ -116,7 +116,7 @@ export const cliFlagDefinitions = {
     Scenario or plan that the cluster was deployed from. The report lists the differences and their likely causes.`,
   book: textFlag(
     "FILE",
-    PRICED_COMMANDS
+    `${PRICED_COMMANDS} serve site`
   )`Custom price book as a CSV or Excel file, in the format that the Cost page exports.`,
   columns: defineFlag(parseColumnMapping, "LIST", `${SINGLE_SCENARIO_COMMANDS} compare`)`
     Correct the column mapping of an imported list or quote, as HEADING=FIELD pairs such as
@@ -128,7 +128,7 @@ export const cliFlagDefinitions = {
     ...choiceFlag("FORMAT", formats)`Output format.`,
     helpByCommand: {
       plan: `Output format. Use bom for a summary BOM, csv for a detailed BOM, or order for an order list. All three
-        are written as CSV.`
+        are written as CSV. Use scenario for a short file of your settings, which --scenario reads.`
     }
   },
   details: switchFlag("plan")`
@@ -153,14 +153,16 @@ export const cliFlagDefinitions = {
     ...textFlag("PATH", OUT_COMMANDS)`Output file. It must not exist unless you add --force.`,
     helpByCommand: {
       plan: "Output file. It must not exist unless you add --force. Without --format, its extension selects the format, and .csv selects bom.",
-      config: "Output directory. It must be empty unless you add --force."
+      config: "Output directory. It must be empty unless you add --force.",
+      site: "Output directory. It must be empty unless you add --force."
     }
   },
   force: {
     ...switchFlag(OUT_COMMANDS)`Overwrite the output file.`,
     helpByCommand: {
       config:
-        "Overwrite generated files in the output directory. Your settings in values.sh and any files that you added are kept."
+        "Overwrite generated files in the output directory. Your settings in values.sh and any files that you added are kept.",
+      site: "Overwrite the site's files in the output directory. Other files are kept."
     }
   },
   with: defineFlag(readNames, "NAME,...", "config")`

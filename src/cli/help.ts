@@ -49,7 +49,8 @@ const commonFlags: Readonly<Record<string, readonly Key[]>> = {
   cluster: ["print"],
   verify: ["cluster", "madeBy", "fio", "prometheus", "objects", "print", "format", "failOn", "clusters", "scenario"],
   prices: ["cloud", "region", "out", "force", "from", "keyFile"],
-  serve: ["port", "host", ...fleetFlags]
+  serve: ["port", "host", ...fleetFlags],
+  site: ["scenario", "book", "out", "force"]
 };
 
 /** The descriptions in the short help, for the flags whose full description is too long for it. */

@@ -8,6 +8,7 @@ import {
   type UncertainModelParameter
 } from "../lib/analyses/risk/parameters.js";
 import {memoize} from "../lib/common/engine/memoize.js";
+import type {DecodedTableText} from "../lib/common/text/files.js";
 import {formatList, truncateErrorMessageList} from "../lib/common/text/format.js";
 import {getErrorMessage} from "../lib/common/text/parse.js";
 import {withPriceBooks} from "../lib/inputs/catalog/catalog-prices.js";
@@ -20,6 +21,7 @@ import {
   parseScenarioFile
 } from "../lib/inputs/scenario/file.js";
 import {CURRENT_DEFAULTS_VERSION, inferOnPremPriceBookFromOverrides} from "../lib/inputs/scenario/legacy-defaults.js";
+import {convertLocalPrices} from "../lib/inputs/scenario/local-prices.js";
 import {mergeSettings} from "../lib/inputs/scenario/machine-ratio.js";
 import {findOverrideProblem} from "../lib/inputs/scenario/overrides/validate.js";
 import {formatNameNumberPairs} from "../lib/inputs/scenario/parse.js";
@@ -57,6 +59,8 @@ export interface CliInvocation {
   readonly today: string;
   /** Loads a price book, with any custom prices from --price-file applied. */
   readonly loadPriceBook: (id: PriceBookId) => Promise<PriceBook>;
+  /** Reads the table in the file that --price-file names. */
+  readonly readPriceFile: () => Promise<DecodedTableText>;
   /** The snapshots of a running management cluster that --cluster names, oldest first. */
   readonly snapshots: readonly SnapshotWithFileName[];
   /** Returns the catalog together with the price book that a scenario uses. */
@@ -90,7 +94,15 @@ export async function createCliInvocation(
 
   // Compared plans can open the same price file, so print each warning only once.
   const log = memoize(files.log);
-  const book = memoize((id: PriceBookId) => loadBook(id, command, importScenario, {...files, log}));
+  const importOptions = {columns: command.columns, scenario: importScenario};
+  const readPriceFile = memoize(async () => {
+    const {buildPriceTableParseOptions} = await import("../importers/quote.js");
+    return files.readTable(
+      command.book ?? "",
+      buildPriceTableParseOptions(files.loadOperationsTables(), importOptions)
+    );
+  });
+  const book = memoize((id: PriceBookId) => loadBook(id, command, {readPriceFile, importOptions}, {...files, log}));
 
   // A custom price file replaces prices in the first book only.
   const loadBooks = (ids: readonly PriceBookId[]) =>
@@ -108,6 +120,7 @@ export async function createCliInvocation(
     files,
     today,
     loadPriceBook: book,
+    readPriceFile,
     snapshots: command.cluster ? (await import("./cluster.js")).readClusterSnapshotFiles(command.cluster, files) : [],
     loadPricedCatalog: async (input: ScenarioInput) =>
       prepareScenario(input, withPriceBooks(catalog, await loadBooks(resolvePriceBookIds(input))), today).catalog,
@@ -284,7 +297,7 @@ async function readFlagInput(
 async function loadBook(
   id: PriceBookId,
   command: ParsedCommand,
-  scenario: ScenarioInput,
+  {readPriceFile, importOptions}: Pick<CliInvocation, "readPriceFile"> & {importOptions: InventoryImportOptions},
   files: CliEnvironment
 ): Promise<PriceBook> {
   const {book: file, input, confirmPrices: confirmed = []} = command;
@@ -293,13 +306,13 @@ async function loadBook(
   const book =
     file === undefined
       ? builtIn
-      : await readWithErrorPrefix(`${flag} ${file}`, () =>
-          readCustomBook(flag, file, builtIn, {columns: command.columns, scenario}, files)
+      : await readWithErrorPrefix(`${flag} ${file}`, async () =>
+          readCustomBook(flag, file, await readPriceFile(), builtIn, importOptions, files)
         );
   if (confirmed.includes("all") || (book === builtIn && !input.prices && !input.server)) return book;
 
   const suspicious = new Map(findSuspiciousPrices(book, input.prices ?? {}, builtIn));
-  const quote = describeSuspiciousQuote(input.server ?? [], builtIn);
+  const quote = describeSuspiciousQuote(convertLocalPrices(input).server ?? [], builtIn);
   if (quote) suspicious.set("server", quote);
 
   const warnings = [...suspicious].flatMap(([price, warning]) =>
@@ -316,16 +329,14 @@ async function loadBook(
 async function readCustomBook(
   flag: string,
   file: string,
+  {text, notes}: DecodedTableText,
   builtIn: PriceBook,
   options: InventoryImportOptions,
   files: CliEnvironment
 ): Promise<PriceBook> {
-  const {readTable: table, log} = files;
-  const {buildPriceTableParseOptions, parseVendorQuote, serverPriceIds, toPriceOverrides} = await import(
-    "../importers/quote.js"
-  );
+  const {log} = files;
+  const {parseVendorQuote, serverPriceIds, toPriceOverrides} = await import("../importers/quote.js");
   const {describeInventoryFormatAndColumns} = await import("../importers/list.js");
-  const {text, notes} = await table(file, buildPriceTableParseOptions(files.loadOperationsTables(), options));
 
   const quote = parseVendorQuote(text, builtIn, files.loadOperationsTables(), options);
   if (quote) {

@@ -37,7 +37,6 @@ import {describeTriggeredFailOnConditions, formatFailOnResultMarkdown} from "./e
 import {printWhetherExistingNodesSuffice, runGrowCommand} from "./grow.js";
 import {printIgnoredInputs} from "./ignored-inputs.js";
 import {
-  buildScenarioFromFlagsAndFiles,
   type CliInvocation,
   createCliInvocation,
   loadScenarioAndPricedCatalog,
@@ -45,6 +44,7 @@ import {
   resolveMonteCarloSettings
 } from "./inputs.js";
 import {printOverrideNotices} from "./override-notices.js";
+import {formatShortScenario} from "./scenario-file.js";
 
 /** The handler of each command. Less common handlers are imported on demand, so that `plan` starts quickly. */
 const handlers: Readonly<Record<string, (call: CliInvocation) => Promise<PartialCommandResult>>> = {
@@ -66,14 +66,8 @@ const handlers: Readonly<Record<string, (call: CliInvocation) => Promise<Partial
   verify: async (call) => (await import("./verify.js")).runVerifyCommand(call),
   cluster: async ({files}) => ({output: files.loadHealthCheckTables().clusterScript}),
   prices: async ({command, files}) => (await import("./prices.js")).runPricesCommand(command, files),
-  async serve(call) {
-    const {port = 3000, host = "127.0.0.1"} = call.command;
-    const input = await buildScenarioFromFlagsAndFiles(call);
-    // A query would replace the site's opening scenario with the CLI's defaults.
-    const hasScenario = call.command.scenario !== undefined || Object.keys(input).length > 0;
-    const link = hasScenario ? formatAddress(formatScenarioQuery(input, call.catalog)) : "";
-    return {output: `${await call.files.serve({port, host})}${link}\n`};
-  }
+  serve: async (call) => (await import("./site.js")).runServeCommand(call),
+  site: async (call) => (await import("./site.js")).runSiteCommand(call)
 };
 
 /**
@@ -100,6 +94,7 @@ async function runPlan(call: CliInvocation): Promise<PartialCommandResult> {
   if (call.command.format !== "table" && call.command.format !== "json") printIgnoredInputs(current, call.files);
   await printWhetherExistingNodesSuffice(current, catalog, call.files);
   const failure = describeTriggeredFailOnConditions([{plan: current}], catalog, call);
+  if (call.command.format === "scenario") return {output: formatShortScenario(input, call), over: failure};
   return {output: formatPlanOutput(current, input, catalog, call), over: failure};
 }
 

@@ -19,14 +19,11 @@ import {
   groupBom,
   sumBomLines
 } from "../lib/analyses/bom/groups.js";
+import {hasPaidHardware, isUpfrontAdjusted} from "../lib/analyses/bom/upfront.js";
 import type {OverviewPageGrowthForecast} from "../lib/analyses/queries/overview.js";
 import {type Currency, formatCurrencyAmount} from "../lib/common/text/currency.js";
 import {formatCount, formatNumber} from "../lib/common/text/format.js";
-import {getOwnedHardware} from "../lib/inputs/scenario/approval.js";
-import type {Scenario} from "../lib/inputs/scenario/fields.js";
 import {GLOBAL_REGION} from "../lib/inputs/scenario/parse.js";
-import {hasExistingHostInventory} from "../lib/model/cost/existing-hosts.js";
-import {listOwnedServers} from "../lib/model/cost/owned-servers.js";
 import {describeServersToOrder} from "../lib/notices/headline.js";
 import {renderDeltaFromBaseline, renderMoneyDeltaFromBaseline} from "./delta.js";
 import {dimElementWhenStale, type ElementChild, el, type UpdatablePageSection} from "./dom.js";
@@ -48,20 +45,7 @@ export interface CurrentAndBaselinePlans {
   readonly baselineForecast?: BackgroundCalculationResult<OverviewPageGrowthForecast> | undefined;
 }
 
-/**
- * Returns whether the upfront payment can differ from the plan's own upfront cost, because the user already has some of
- * the hardware, or because the BOM leaves out the servers for growth. Other BOMs need not wait for the forecast.
- */
-export function needsForecastForUpfront({plan}: PlanRenderContext): boolean {
-  const {cost, scenario} = plan;
-  return (scenario.sizedFor === "today" && Boolean(cost?.upfront.plan)) || hasPaidHardware(scenario);
-}
-
-function hasPaidHardware(scenario: Scenario): boolean {
-  return (
-    Boolean(getOwnedHardware(scenario)) || hasExistingHostInventory(scenario) || listOwnedServers(scenario).length > 0
-  );
-}
+export const needsForecastForUpfront = ({plan}: PlanRenderContext): boolean => isUpfrontAdjusted(plan);
 
 /**
  * Builds the BOMs of the current plan (`bom`) and the baseline (`before`), including hardware bought early for growth.

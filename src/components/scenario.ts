@@ -22,6 +22,7 @@ import {createFileMenu} from "./scenario/file-menu.js";
 import {readQuery} from "./state/address.js";
 import {onProvisionalPlanSettled} from "./state/live-plan.js";
 import {fetchPriceBook, loadCatalogWithPrices} from "./state/prices.js";
+import {offerCurrentSiteBook, readSitePlan} from "./state/site-plan.js";
 import {writeBrowserStorage} from "./state/storage.js";
 import {ScenarioStore} from "./state/store.js";
 import {getTodayIsoDate} from "./state/today.js";
@@ -32,12 +33,15 @@ import {onBeforeUrlChange} from "./state/url-parameters.js";
  * Creates the scenario input bar as an Observable input, whose value holds only the settings that the user has set.
  * Call it once per page.
  *
- * @param fallback the scenario to use if the URL has no query
+ * @param example the scenario to use if the URL has no query, unless this is a team's site
+ * @param toValue converts the scenario to the input's value
  */
-export function createScenarioInput(
+export function createScenarioInput<Value = ScenarioInput>(
   catalog: Catalog,
-  fallback = initialExampleScenario
-): HTMLElement & {value: ScenarioInput} {
+  example = initialExampleScenario,
+  toValue = (input: ScenarioInput) => input as Value
+): HTMLElement & {value: Value} {
+  const fallback = readSitePlan(catalog) ?? example;
   const opened = readScenarioFromUrl(catalog, fallback);
   // The prices download while the bar is built. If that fails, the plan's cell reports the error.
   fetchPriceBook(resolvePriceBookId(opened.input)).catch(() => {});
@@ -63,8 +67,8 @@ export function createScenarioInput(
    * Shows the errors found in a share link or scenario file. If the link or file can be parsed in several ways, it also
    * shows a button to load each alternative.
    */
-  function report({problems, readings = []}: ParsedScenarioQuery): void {
-    const offers = readings.map(({input, note, buttonLabel}) => {
+  function report({input: linked, problems, readings = []}: ParsedScenarioQuery): void {
+    const offers = [...readings, ...offerCurrentSiteBook(linked)].map(({input, note, buttonLabel}) => {
       const accept = createButton(buttonLabel, () => load({input, problems}, "Plan updated."));
       return el("p", "", `${note}. `, accept);
     });
@@ -116,7 +120,7 @@ export function createScenarioInput(
   );
 
   connectPage({store, edit: drawer.edit});
-  return Object.defineProperty(root, "value", {get: () => store.value}) as typeof root & {value: ScenarioInput};
+  return Object.defineProperty(root, "value", {get: () => toValue(store.value)}) as typeof root & {value: Value};
 }
 
 /** Lists the problems in the URL's `u.*` parameters. The simulation code loads only if there are such parameters. */

@@ -77,7 +77,9 @@ const heading = document.querySelector("h1") ?? document.createElement("h1");
  * Marks the page as busy while its heading loads, and prevents line breaks inside the heading's dates and region names.
  */
 function updateHeading(): void {
-  heading.closest("main")?.setAttribute("aria-busy", String(Boolean(heading.querySelector("observablehq-loading"))));
+  document
+    .querySelector("main")
+    ?.setAttribute("aria-busy", String(Boolean(heading.querySelector("observablehq-loading"))));
   const texts = document.createTreeWalker(heading, NodeFilter.SHOW_TEXT);
   for (let text = texts.nextNode(); text; text = texts.nextNode())
     text.nodeValue = insertNonBreakingCharacters(text.nodeValue ?? "");

@@ -9,8 +9,9 @@ import type {LoadedDataTables} from "../lib/inputs/catalog/load.js";
 import {predictedLoadMetricDefinitions} from "../lib/inputs/catalog/vocabulary.js";
 import {type FieldKey, fieldKeys, scenarioFields} from "../lib/inputs/scenario/fields.js";
 import {resolveMovedSection} from "../navigation/moved.js";
-import {sitePages} from "../navigation/pages.js";
+import {type SitePage, sitePages} from "../navigation/pages.js";
 import {OPTIONAL_FILE_GROUPS} from "../operations/config/optional-files.js";
+import {listOwnPages} from "./own-pages.js";
 import {readDataFile} from "./read-data.js";
 
 /** One result that the site's search can show. */
@@ -36,7 +37,12 @@ const weights = {section: 2, fault: 1.3, setting: 1, row: 0.7, constant: 0.35};
 export function buildSearchIndex(library: LoadedDataTables): SearchIndex {
   const {synonyms, ignored}: {synonyms: string[]; ignored: string} = parse(readDataFile("search/words.yaml"));
   return {
-    entries: [...buildSectionEntries(), ...fieldKeys.map(buildSettingEntry), ...buildRowEntries(library)],
+    entries: [
+      ...buildSectionEntries(),
+      ...listOwnPages().map(buildOwnPageEntry),
+      ...fieldKeys.map(buildSettingEntry),
+      ...buildRowEntries(library)
+    ],
     synonyms: synonyms.map((line) => line.split(", ")),
     ignored: ignored.split(" ")
   };
@@ -83,6 +89,14 @@ function buildSectionEntries(): SearchEntry[] {
 }
 
 const moduleUrl = import.meta.url;
+
+/** Returns the entry of an added page, which matches its front matter and its prose. */
+function buildOwnPageEntry({path, title, question}: SitePage): SearchEntry {
+  const source = readFileSync(new URL(`../${encodeURI(path)}.md`, moduleUrl), "utf8");
+  const prose = source.replace(/^---\r?\n.*?^---|^```.*?^```|\$\{[^\n]*\}|<[^>]*>/gms, " ");
+  const text = `${question} ${prose}`.replace(/[\s#`*]+/g, " ");
+  return {place: title, address: `${encodeURI(path)}.html`, title, note: question, text, weight: weights.section};
+}
 
 /**
  * Extracts the searchable text of a page: its prose, and the captions, column names and labels in its Observable cells.

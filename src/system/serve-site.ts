@@ -5,6 +5,7 @@ import {createServer, type IncomingMessage, type ServerResponse} from "node:http
 import type {AddressInfo} from "node:net";
 import {dirname, extname, join, sep} from "node:path";
 import {fileURLToPath} from "node:url";
+import {addPlanToPage, type SitePlan} from "../lib/inputs/scenario/site-plan.js";
 
 const contentTypes: Readonly<Record<string, string>> = {
   ".html": "text/html; charset=utf-8",
@@ -14,21 +15,25 @@ const contentTypes: Readonly<Record<string, string>> = {
   ".txt": "text/plain; charset=utf-8"
 };
 /** Matches the URL paths of files with a content hash in their names, which browsers can cache indefinitely. */
-const HASHED_PATH = /^\/_(file|import|node|observablehq)\//;
+const HASHED_PATH = /^\/_(file|import|node|npm|observablehq)\//;
 const POLICY_FILE = "content-security-policy.txt";
+
+export interface ServeOptions {
+  readonly port: number;
+  readonly host: string;
+  /** The plan that the site opens on, instead of its example. */
+  readonly plan?: SitePlan | undefined;
+}
 
 /**
  * Serves the built site until the process exits, and returns its URL. Port 0 selects any free port.
  *
  * @throws Error with a one-line message if the site is not built or the address cannot be used.
  */
-export async function serveSite(
-  {port, host}: {port: number; host: string},
-  folder = findSiteFolder(dirname(fileURLToPath(import.meta.url)))
-): Promise<string> {
+export async function serveSite({port, host, plan}: ServeOptions, folder = findSiteFolder()): Promise<string> {
   // Links from 0.5.0 have a whole approval in their query.
   const server = createServer({maxHeaderSize: 2 ** 20}, (request, response) =>
-    handleRequest(request, response, folder)
+    handleRequest(request, response, folder, plan)
   );
 
   await new Promise<void>((resolve, reject) => {
@@ -43,7 +48,7 @@ export async function serveSite(
 }
 
 /** Finds the built site in the given directory or the nearest parent directory that has one. */
-function findSiteFolder(from: string): string {
+export function findSiteFolder(from = dirname(fileURLToPath(import.meta.url))): string {
   const folder = join(from, "dist");
   if (existsSync(join(folder, POLICY_FILE))) return folder;
   if (dirname(from) === from) throw new Error('the site has not been built. Run "npm run build" first.');
@@ -59,7 +64,12 @@ function describeListenError({code, message}: NodeJS.ErrnoException, port: numbe
   return message;
 }
 
-function handleRequest({method, url = "/"}: IncomingMessage, response: ServerResponse, folder: string): void {
+function handleRequest(
+  {method, url = "/"}: IncomingMessage,
+  response: ServerResponse,
+  folder: string,
+  plan: SitePlan | undefined
+): void {
   if (method !== "GET" && method !== "HEAD") return void response.writeHead(405, {Allow: "GET, HEAD"}).end();
   const path = parseRequestPath(url);
   const file = path === undefined ? undefined : resolveFile(folder, path);
@@ -67,14 +77,17 @@ function handleRequest({method, url = "/"}: IncomingMessage, response: ServerRes
   if (path === undefined || !file || !existsSync(policyFile))
     return void response.writeHead(404, {"Content-Type": "text/plain"}).end("not found\n");
 
+  const page =
+    plan && file.endsWith(".html") ? Buffer.from(addPlanToPage(readFileSync(file, "utf8"), plan)) : undefined;
   response.writeHead(200, {
     "Content-Type": contentTypes[extname(file)] ?? "application/octet-stream",
-    "Content-Length": statSync(file).size,
+    "Content-Length": page?.length ?? statSync(file).size,
     "Content-Security-Policy": readFileSync(policyFile, "utf8").trim(),
     "X-Content-Type-Options": "nosniff",
     "Cache-Control": HASHED_PATH.test(path) ? "public, max-age=31536000, immutable" : "no-cache"
   });
   if (method === "HEAD") return void response.end();
+  if (page) return void response.end(page);
   createReadStream(file)
     .on("error", () => response.destroy())
     .pipe(response);

@@ -17,7 +17,7 @@ export function writeFilesToDirectory(
   files: readonly Pick<ConfigFile, "path" | "text" | "language" | "isPrivate">[],
   {force = false} = {}
 ): string | undefined {
-  if (!force && !isEmpty(directory))
+  if (!force && !isEmptyDirectory(directory))
     throw new Error("is not empty. Choose another directory, or add --force to write to it.");
 
   const targets = files.map((file) => ({...file, target: resolveTarget(directory, file.path)}));
@@ -56,7 +56,8 @@ function makeFolder(folder: string): void {
   mkdirSync(folder);
 }
 
-function isEmpty(directory: string): boolean {
+/** Returns whether a directory is empty or missing, and throws if it is a file. */
+export function isEmptyDirectory(directory: string): boolean {
   try {
     return readdirSync(directory).length === 0;
   } catch (error) {

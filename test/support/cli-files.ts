@@ -59,6 +59,7 @@ export function cliFiles(files: Partial<CliEnvironment> = {}): CliEnvironment {
     listFiles: () => undefined,
     write: () => undefined,
     serve: async () => "",
+    writeSite: async () => {},
     runSweep: streamSweepOutput,
     today: "2026-11-22",
     log: () => {},

@@ -5,6 +5,7 @@ import type {HardwarePurchase} from "../../lib/analyses/bom/purchases.js";
 import {formatNumber} from "../../lib/common/text/format.js";
 import {parseLocalizedNumber} from "../../lib/common/text/numbers.js";
 import type {Scenario} from "../../lib/inputs/scenario/fields.js";
+import {convertToUsd} from "../../lib/inputs/scenario/local-prices.js";
 import {
   findChosenServerCount,
   formatServerCounts,
@@ -110,8 +111,11 @@ function createPartSelect(part: keyof ServerSize, purchase: HardwarePurchase, sc
   return select;
 }
 
-/** Renders the input for a quoted price. Entering one also fixes the server's parts. */
-export function renderServerPriceInput(purchase: HardwarePurchase, {plan, catalog}: PlanRenderContext): HTMLElement {
+/** Renders the input for a quoted price in the plan's currency. Entering one also fixes the server's parts. */
+export function renderServerPriceInput(
+  purchase: HardwarePurchase,
+  {plan, catalog, currency}: PlanRenderContext
+): HTMLElement {
   const {name, usd} = getServerSpec(plan.scenario.server);
   const {cores, memoryGiB, diskTB} = purchase.servers;
   const warning = catalog.prices && describeSuspiciousQuote(plan.scenario.server, catalog.prices);
@@ -122,19 +126,23 @@ export function renderServerPriceInput(purchase: HardwarePurchase, {plan, catalo
     autocomplete: "off",
     class: usd !== undefined && "chosen",
     // A thousands separator would be rejected as ambiguous when the user edits the price.
-    value: String(usd ?? ""),
-    placeholder: String(Math.round(purchase.unitPrice)),
-    "aria-label": `Price per server in ${purchase.region} (USD)`
+    value: usd === undefined ? "" : String(Number((usd * currency.rate).toFixed(2))),
+    placeholder: String(Math.round(purchase.unitPrice * currency.rate)),
+    "aria-label": `Price per server in ${purchase.region} (${currency.code})`
   });
 
   input.onchange = () => {
     const parsed = input.value.trim()
-      ? parseLocalizedNumber(input.value, {min: 0, max: MAX_SERVER_USD, unit: "USD"})
+      ? parseLocalizedNumber(input.value, {
+          min: 0,
+          max: Math.floor(MAX_SERVER_USD * currency.rate),
+          unit: currency.code
+        })
       : undefined;
     if (parsed && "problem" in parsed) return report(input, message, `The price ${parsed.problem}.`);
-    applySpec({name, cores, memoryGiB, diskTB, usd: parsed?.value});
+    applySpec({name, cores, memoryGiB, diskTB, usd: parsed && convertToUsd(parsed.value, currency.rate)});
   };
-  return el("span", "license-price", el("span", "amount", input, message), el("small", "", "USD"));
+  return el("span", "license-price", el("span", "amount", input, message), el("small", "", currency.code));
 }
 
 function applySpec(spec: ServerSpec, message = ""): void {

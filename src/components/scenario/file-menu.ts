@@ -21,6 +21,7 @@ import {
 import {printCompletePage} from "../print.js";
 import {openOtherPlan} from "../state/live-plan.js";
 import {loadCatalogWithPrices} from "../state/prices.js";
+import {readSitePlan} from "../state/site-plan.js";
 import {readBrowserStorage} from "../state/storage.js";
 import type {ScenarioStore} from "../state/store.js";
 import {getTodayIsoDate} from "../state/today.js";
@@ -55,7 +56,9 @@ export function createFileMenu(
     ...(lastLink ? [createButton("Restore last plan", restoreLast)] : []),
     createButton("Print or save as PDF", printCompletePage),
     createButton("Redo", () => store.redo()),
-    createButton("Reset all settings", () => openOtherPlan(store, newPlanSettings, "All settings were reset."))
+    createButton("Reset all settings", () =>
+      openOtherPlan(store, readSitePlan(catalog) ?? newPlanSettings, "All settings were reset.")
+    )
   );
 }
 

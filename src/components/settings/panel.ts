@@ -207,17 +207,18 @@ export function createSettingsPanel(store: ScenarioStore): SettingsPanel {
 }
 
 function createSetting(key: FieldKey, store: ScenarioStore): Setting {
-  const input = createInput(key, (changes) => store.trySet(changes));
-  prefixElementIds(input);
+  const input = createSettingInput(key, store, "setting");
   const note = el("small", "note");
   return {element: el("div", "setting", input, note), input, note};
 }
 
-/** Gives a control its own IDs, because the page beside the drawer can have a control for the same field. */
-function prefixElementIds(control: HTMLElement): void {
+/** Creates a setting's control. Its IDs get a prefix, because the page can have another control for the same field. */
+export function createSettingInput(key: FieldKey, store: ScenarioStore, idPrefix: string): ScenarioFieldControl {
+  const control = createInput(key, (changes) => store.trySet(changes));
   for (const name of ["id", "for", "aria-describedby"])
     for (const element of control.querySelectorAll(`[${name}^="field-"]`))
-      element.setAttribute(name, `setting-${element.getAttribute(name)}`);
+      element.setAttribute(name, `${idPrefix}-${element.getAttribute(name)}`);
+  return control;
 }
 
 /** States the fleet that a growth target leads to, or returns "" for other settings. */

@@ -11,6 +11,7 @@ import {
 } from "../../lib/inputs/scenario/file.js";
 import {formatScenarioQuery} from "../../lib/inputs/scenario/link.js";
 import {plan} from "../../lib/model/plan/plan.js";
+import {readSiteBook} from "./site-plan.js";
 
 type StorageKind = "localStorage" | "sessionStorage";
 
@@ -40,8 +41,8 @@ export function writeBrowserStorage(
   }
 }
 
-/** Returns the text of a custom price book in browser storage, or "" if there is none with that name. */
-export const readSavedPriceBook = (name: string): string => readBrowserStorage(`book.${name}`);
+/** Returns the text of a custom price book of the site or in browser storage, or "" if there is none with that name. */
+export const readSavedPriceBook = (name: string): string => readSiteBook(name) ?? readBrowserStorage(`book.${name}`);
 
 /** Removes a custom price book from browser storage, and returns whether it succeeded. */
 export const deleteSavedPriceBook = (name: string): boolean => writeBrowserStorage(`book.${name}`, undefined);

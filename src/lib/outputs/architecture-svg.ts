@@ -11,6 +11,7 @@ import {
 import {type BomLine, type BomTierId, getBomTierName} from "../analyses/bom/bom.js";
 import {describeBomLineSizes, formatMachineCount, sumBomLines} from "../analyses/bom/groups.js";
 import {formatNumber} from "../common/text/format.js";
+import {escapeHtml} from "../common/text/html.js";
 import {usesBareMetalNodes} from "../inputs/scenario/scenario.js";
 import {getBomTier} from "../inputs/tiers/registry.js";
 import type {Plan} from "../model/plan/plan.js";
@@ -60,7 +61,7 @@ export function renderArchitectureSvg(architecture: ArchitectureDiagram, plan: P
   const totalHeight = height + 2 * MARGIN;
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${totalHeight}" viewBox="0 0 ${WIDTH} ${totalHeight}" role="img"`,
-    ` font-family="Segoe UI, Helvetica, Arial, sans-serif"><title>${escapeXml(title)}</title>`,
+    ` font-family="Segoe UI, Helvetica, Arial, sans-serif"><title>${escapeHtml(title)}</title>`,
     `<rect width="100%" height="100%" fill="${colors.paper}"/>${translate(MARGIN, MARGIN, markup)}</svg>\n`
   ].join("");
 }
@@ -162,7 +163,7 @@ const note =
 
 function text(content: string, x: number, attributes: Readonly<Record<string, string | number>> = {}): string {
   const allAttributes = Object.entries({x, y: 13, "font-size": 12, fill: colors.ink, ...attributes});
-  return `<text ${allAttributes.map(([name, value]) => `${name}="${value}"`).join(" ")}>${escapeXml(content)}</text>`;
+  return `<text ${allAttributes.map(([name, value]) => `${name}="${value}"`).join(" ")}>${escapeHtml(content)}</text>`;
 }
 
 function box(fill: string, contents: readonly Draw[]): Draw {
@@ -198,8 +199,4 @@ function chunk<Item>(items: readonly Item[], size: number): Item[][] {
   return Array.from({length: Math.ceil(items.length / size)}, (_, index) =>
     items.slice(index * size, (index + 1) * size)
   );
-}
-
-export function escapeXml(content: string): string {
-  return content.replace(/[<>&"]/g, (character) => `&#${character.charCodeAt(0)};`);
 }

@@ -5,8 +5,8 @@ import {type CostParts, costParts} from "../analyses/designs/assessment/tco-part
 import type {LayoutComparison, PricedLayout} from "../analyses/designs/comparison.js";
 import type {FailureSummary} from "../analyses/failure/largest.js";
 import {type Currency, convertDollarAmountsInText, formatUsdInCurrency} from "../common/text/currency.js";
+import {escapeHtml} from "../common/text/html.js";
 import {formatTcoLabel} from "../model/cost/cost.js";
-import {escapeXml} from "./architecture-svg.js";
 import {formatTcoChange, hasPrice, listLabels, listUsedParts} from "./layouts.js";
 
 const colors = {ink: "#1b1e23", soft: "#5d6470", line: "#d5d4cf", chosen: "#eef1fd", good: "#1a7236", bad: "#b23c0a"};
@@ -74,7 +74,7 @@ export function renderLayoutsSvg(comparison: LayoutComparison, currency: Currenc
   const {markup, bottom: height} = combine(blocks, MARGIN);
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${height}" viewBox="0 0 ${WIDTH} ${height}" role="img"`,
-    ` font-family="Segoe UI, Helvetica, Arial, sans-serif"><title>${escapeXml(headline)}</title>`,
+    ` font-family="Segoe UI, Helvetica, Arial, sans-serif"><title>${escapeHtml(headline)}</title>`,
     `${drawBox(0, 0, WIDTH, height, "#ffffff")}${markup}</svg>\n`
   ].join("");
 }
@@ -152,7 +152,7 @@ function drawTexts(texts: readonly Text[], {x, width, isNumeric}: Column, top: n
   for (const {text, size = 16, color = colors.ink, isBold} of texts) {
     const length = Math.floor(width / (CHARACTER_WIDTH * size));
     for (const line of text.match(new RegExp(`\\S.{0,${length - 1}}(?= |$)|\\S{${length}}`, "gu")) ?? []) {
-      markup += `<text ${position} y="${bottom + size}" font-size="${size}" fill="${color}" font-weight="${isBold ? 700 : 400}">${escapeXml(line)}</text>`;
+      markup += `<text ${position} y="${bottom + size}" font-size="${size}" fill="${color}" font-weight="${isBold ? 700 : 400}">${escapeHtml(line)}</text>`;
       bottom += Math.round(LINE_SPACING * size);
     }
   }

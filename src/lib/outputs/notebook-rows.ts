@@ -1,12 +1,11 @@
 // Converts results to the flat rows that the library returns for Arquero and Plot. All amounts are in USD.
 
-import type {BomLine} from "../analyses/bom/bom.js";
+import type {BomLine, HardwarePrepurchasedForGrowth} from "../analyses/bom/bom.js";
 import {buildBom, getBomTierName} from "../analyses/bom/bom.js";
 import {sumBomLines} from "../analyses/bom/groups.js";
 import {describeDesignVerdict} from "../analyses/designs/assessment/assess.js";
 import type {RankedDesign} from "../analyses/designs/search.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
-import {findExtraHostPurchase} from "../analyses/growth/money.js";
 import type {Currency} from "../common/text/currency.js";
 import {getDisplayCurrency} from "../common/text/currency.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
@@ -94,8 +93,10 @@ export interface DesignRow extends CostColumns {
 
 /** The results for one scenario of a sweep. */
 export interface SweepRow extends FleetColumns, CostColumns {
-  /** Whether the plan can be built as specified. */
+  /** Whether the plan can be built as specified. It may still exceed a soft limit many times over. */
   readonly feasible: boolean;
+  /** Whether the plan is feasible and exceeds no limit, including soft limits and your own. */
+  readonly withinLimits: boolean;
 }
 
 const USD: Currency = getDisplayCurrency({});
@@ -114,10 +115,8 @@ function toTotals(lines: readonly BomLine[]): HardwareColumns & CostColumns {
   };
 }
 
-/** @param getForecast returns the plan's forecast, which says what part of a first order is already paid for */
-export function toBomRows(planned: Plan, getForecast: () => GrowthForecast): BomRow[] {
-  const isAdjusted = planned.scenario.sizedFor === "first-order";
-  const addedPurchase = isAdjusted ? findExtraHostPurchase(planned, getForecast().money) : undefined;
+/** @param addedPurchase what turns the plan's upfront cost into that of the first order */
+export function toBomRows(planned: Plan, addedPurchase: HardwarePrepurchasedForGrowth | undefined): BomRow[] {
   return buildBom(planned, {currency: USD, addedPurchase}).lines.map((line) => ({
     id: line.id,
     region: line.region || null,
@@ -137,11 +136,9 @@ export function toBomRows(planned: Plan, getForecast: () => GrowthForecast): Bom
 
 export function toSweepRow(planned: Plan): SweepRow {
   const scenario = getInputs(planned);
-  const {
-    management,
-    limits: [closest],
-    evaluation
-  } = planned;
+  const {management, limits, evaluation} = planned;
+  const [closest] = limits;
+  const feasible = evaluation.verdict !== "infeasible";
   return {
     clusters: scenario.clusters,
     machines: scenario.machines,
@@ -149,7 +146,8 @@ export function toSweepRow(planned: Plan): SweepRow {
     ...toTotals(buildBom(planned, {currency: USD}).lines),
     closestLimit: closest?.label ?? null,
     utilization: closest?.utilisation ?? 0,
-    feasible: evaluation.verdict !== "infeasible"
+    feasible,
+    withinLimits: feasible && limits.every(({utilisation}) => utilisation <= 1)
   };
 }
 

@@ -138,7 +138,7 @@ export function validateScenario(object: Readonly<Record<string, unknown>>, cata
   return input;
 }
 
-function describeUnknownField(key: string): string {
+export function describeUnknownField(key: string): string {
   const closest = suggestClosestName(key, [...fieldKeys, ...settingAliases.keys()]);
   return `${JSON.stringify(key)} is not a valid scenario field${closest ? `. Did you mean ${closest}?` : ""}`;
 }

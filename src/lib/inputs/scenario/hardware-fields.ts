@@ -1,6 +1,7 @@
 // Defines the scenario fields with which users choose the hardware of the management plane.
 
 import {booleanFieldConstraints, defineField} from "./field-kinds.js";
+import {acceptLocalPrices} from "./local-prices.js";
 import {validatePoolChoices} from "./pool-choices.js";
 import {validateVmSizes} from "./vm-sizes.js";
 
@@ -14,8 +15,13 @@ export const hardwareFields = {
     Node count, size or disk of a node pool, as [environment/]pool[@region]=[count][:size][:disk], such as control-plane=5:8x32 or platform@eu=6:m6i.4xlarge:200GiB. Whatever you omit stays automatic.`,
   lockHardware: defineField("Management nodes", "Hardware locked", booleanFieldConstraints, false)`
     Give each management cluster only the chosen node pools, so that no tier moves to dedicated nodes as the fleet grows.`,
-  vmSizes: defineField("Management nodes", "VM sizes", {type: "names", maxItems: 50, validate: validateVmSizes}, [])`
-    VM sizes that you can order, as vCPU x GiB, such as 4x16,8x32,16x64. Names and monthly chargeback prices in USD are optional, as in small=4x16@120. By default, on-premises VMs have standard sizes. Enter "any" to allow every size.`,
+  vmSizes: defineField(
+    "Management nodes",
+    "VM sizes",
+    {type: "names", maxItems: 50, validate: acceptLocalPrices(validateVmSizes)},
+    []
+  )`
+    VM sizes that you can order, as vCPU x GiB, such as 4x16,8x32,16x64. Names and monthly chargeback prices are optional, as in small=4x16@120 for USD, or small=4x16@110EUR for the plan's currency. By default, on-premises VMs have standard sizes. Enter "any" to allow every size.`,
   instanceFamilies: defineField("Management nodes", "Instance families", {type: "names", maxItems: 30}, [])`
     Cloud instance families to choose from, such as m6i,r6i. By default, every family in the price book is allowed.`
 };

@@ -17,6 +17,7 @@ import {
   defineTextConstraints,
   type FieldDefinition
 } from "./field-kinds.js";
+import {acceptLocalPrices} from "./local-prices.js";
 import {validateServerCounts, validateServerSpec} from "./server-spec.js";
 
 /**
@@ -73,8 +74,13 @@ export const priceFields = {
     Whether the management VMs run on existing hosts or on new servers. The cost of existing hosts is prorated by the capacity that the VMs use. Auto uses existing hosts on Nutanix, vSphere, OpenStack and Proxmox.`,
   bareMetal: defineField("Hosts and prices", "Bare-metal nodes", booleanFieldConstraints, false)`
     Run each management node on its own new server, without a hypervisor. With the compact topology, three servers and a spare can run a small management cluster.`,
-  server: defineField("Hosts and prices", "Server", {type: "names", maxItems: 5, validate: validateServerSpec}, [])`
-    Cores, GiB of RAM and raw SSD of new servers, such as 32x512:7.68TB or only 512GiB. Add your own model name and quote in USD as in R660=32x512:7.68TB@16000. Whatever you omit is chosen for the lowest TCO over the forecast.`,
+  server: defineField(
+    "Hosts and prices",
+    "Server",
+    {type: "names", maxItems: 5, validate: acceptLocalPrices(validateServerSpec)},
+    []
+  )`
+    Cores, GiB of RAM and raw SSD of new servers, such as 32x512:7.68TB or only 512GiB. Add your own model name and quote, as in R660=32x512:7.68TB@16000 for USD, or @14500EUR for the plan's currency. Whatever you omit is chosen for the lowest TCO over the forecast.`,
   serverCount: defineField(
     "Hosts and prices",
     "Server count",
@@ -210,7 +216,7 @@ export const priceFields = {
     {type: "amounts", maxItems: 1, min: 0.000001, max: 1_000_000},
     {}
   )`
-    Currency in which costs are shown, as a code and the value of 1 USD, such as EUR:0.92. Prices are always entered in USD.`,
+    Currency in which costs are shown, as a code and the value of 1 USD, such as EUR:0.92. Prices are entered in USD, except that server and VM prices can name this currency, as in @14500EUR.`,
   ownBook: defineField("Hosts and prices", "Custom price book", defineTextConstraints(60), "")`
     Name of a price book that you imported on the Cost page. The file stays in your browser, and shared links contain only its name.`,
   ownCosts: defineField(

@@ -15,6 +15,7 @@ import {
   type ScenarioInput,
   scenarioFields
 } from "./fields.js";
+import {convertLocalPrices, findLocalPriceProblem} from "./local-prices.js";
 import {countMachines, expandMachineRatio} from "./machine-ratio.js";
 import {sumClustersAndMachinesInProfiles} from "./parse.js";
 import {findBundledCapiVersion} from "./platform.js";
@@ -56,9 +57,9 @@ function fillScenario(original: ScenarioInput, catalog: Catalog): Scenario {
   return Object.assign(complete, {clusters, machines, controlPlaneMachines}) as Scenario;
 }
 
-/** Replaces the settings that stand for others: counts per region, the global region and the machines per cluster. */
+/** Replaces the settings that stand for others: counts per region, the global region, the machine ratio and local prices. */
 export function expandShorthands(input: ScenarioInput): ScenarioInput {
-  const expanded = expandRegionShorthands(input);
+  const expanded = expandRegionShorthands(convertLocalPrices(input));
   return expandMachineRatio(expanded, expanded.clusters ?? getDefaultClusterCount(expanded));
 }
 
@@ -181,6 +182,7 @@ export function findConflictBetweenScenarioFields(input: ScenarioInput): FieldVa
   return (
     (classes.length ? findProfileTotalProblem(input) : undefined) ??
     findProviderVersionProblem(input) ??
+    findLocalPriceProblem(input, (key, entries) => scenarioFields[key].validate(entries)) ??
     findRegionReferenceProblem(input) ??
     findEnvironmentReferenceProblem(input) ??
     findProfileGrowthProblem(input) ??

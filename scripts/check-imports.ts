@@ -1,0 +1,62 @@
+// Finds the packages that an added page uses but that are not installed, before Framework tries to download them.
+
+import {createRequire} from "node:module";
+import {posix, resolve} from "node:path";
+import {getModuleInfo} from "@observablehq/framework/dist/javascript/module.js";
+import {getImplicitFileImports, getImplicitInputImports} from "@observablehq/framework/dist/libraries.js";
+import type {PageCode} from "@observablehq/framework/dist/markdown.js";
+import {pagePackages} from "./page-packages.js";
+
+const provided = [...pagePackages, "@observablehq/inputs"].map((name) => `npm:${name}`);
+
+/**
+ * Returns an error message if a page or its helper modules import an unavailable package, or else "".
+ *
+ * @param path the page's URL path, such as "/pages/team"
+ */
+export function describeUnavailableImport(code: readonly PageCode[], path: string, root = "src"): string {
+  const missing = listPackageImports(code, path, root).find((specifier) => !isAvailable(specifier));
+  if (missing === undefined) return "";
+
+  const advice = /^headroom(\/|$)/.test(missing)
+    ? 'Import from "headroom/workbook" instead.'
+    : 'Install it with "npm install --save-dev", and import it by name, as in: import * as name from "package".';
+  return `"${missing}" is not available, because the site loads nothing from other hosts. ${advice}`;
+}
+
+function isAvailable(specifier: string): boolean {
+  if (/^\w+:/.test(specifier)) return specifier === "observablehq:stdlib" || provided.includes(specifier);
+  if (/^headroom(\/|$)/.test(specifier)) return specifier === "headroom/workbook";
+  try {
+    return createRequire(resolve("package.json")).resolve(specifier) !== specifier; // Node's own modules have no path.
+  } catch {
+    return false;
+  }
+}
+
+/** Lists the explicit and implicit package imports of a page and of the modules that it imports. */
+function listPackageImports(code: readonly PageCode[], path: string, root: string): string[] {
+  const cells = code.map(({node}) => node);
+  const declared = new Set(cells.flatMap(({declarations}) => declarations ?? []).map(({name}) => name));
+  const references = cells.flatMap(({references}) => references).map(({name}) => name);
+  const imports = cells.flatMap(({imports}) => imports);
+  const fileMethods = cells.flatMap(({files}) => files).flatMap(({method}) => method ?? []);
+  const packages = imports.filter(({type}) => type === "global").map(({name}) => name);
+
+  const locate = (importer: string, name: string) => posix.resolve(posix.dirname(importer), name);
+  const modules = new Set(imports.filter(({type}) => type === "local").map(({name}) => locate(path, name)));
+  for (const module of modules) {
+    const info = module.endsWith(".js") && getModuleInfo(root, module);
+    if (!info) continue;
+    for (const name of [...info.localStaticImports, ...info.localDynamicImports]) modules.add(locate(module, name));
+    packages.push(...info.globalStaticImports, ...info.globalDynamicImports);
+    fileMethods.push(...info.fileMethods);
+  }
+
+  return [
+    ...packages,
+    ...getImplicitInputImports(references.filter((name) => !declared.has(name))),
+    ...getImplicitFileImports(fileMethods),
+    ...(code.some(({mode}) => mode === "jsx") ? ["npm:react-dom"] : [])
+  ];
+}

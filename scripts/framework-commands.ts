@@ -1,0 +1,35 @@
+// Makes `observable preview` and `observable build` work. Framework has no hooks for a step before or after them, so
+// its config file calls this module.
+
+import {spawnSync} from "node:child_process";
+import {utimesSync, watch} from "node:fs";
+
+let prepared: Promise<void> | undefined;
+
+/** Prepares the running Framework command once, although the preview imports its config again after each change. */
+export function prepareFrameworkCommand(): Promise<void> {
+  process.env.OBSERVABLE_TELEMETRY_DISABLE = "1";
+  const args = process.argv.slice(2);
+  // scripts/build.ts sets this variable for the Framework process that it starts.
+  if (args.includes("build") && !process.env.HEADROOM_STAGING) process.exit(runBuildScript());
+
+  prepared ??= args.includes("preview") ? preparePreview() : Promise.resolve();
+  return prepared;
+}
+
+function runBuildScript(): number {
+  const args = ["--import", "./scripts/register-typescript.js", "scripts/build.ts"];
+  return spawnSync(process.execPath, args, {stdio: "inherit"}).status ?? 1;
+}
+
+/** Bundles the code, and keeps the bundle, the data and the search index up to date. */
+async function preparePreview(): Promise<void> {
+  const {prepareFrameworkCache, watchDataTables} = await import("./framework.js");
+  const {watchSite} = await import("./bundle-site.js");
+  const {cachePagePackages} = await import("./page-packages.js");
+
+  prepareFrameworkCache();
+  watchDataTables(["data", "src/lib/inputs/catalog"], "src/data");
+  watch("src/pages", () => utimesSync("src/data/search.json.ts", new Date(), new Date()));
+  await Promise.all([watchSite(), cachePagePackages()]);
+}

@@ -1,0 +1,32 @@
+// Declares the undocumented Framework modules that the build and the type check of the pages import.
+
+declare module "@observablehq/framework/dist/markdown.js" {
+  export interface Cell {
+    readonly input: string;
+    readonly expression: boolean;
+    readonly declarations: readonly {readonly name: string; readonly start: number}[] | null;
+    readonly references: readonly {readonly name: string}[];
+    readonly imports: readonly {readonly name: string; readonly type: "local" | "global"}[];
+    readonly files: readonly {readonly method?: string}[];
+    readonly body: {readonly body: readonly {readonly type: string; readonly start: number; readonly end: number}[]};
+  }
+  export interface PageCode {
+    readonly node: Cell;
+    readonly mode: "block" | "inline" | "jsx";
+  }
+  export function createMarkdownIt(): unknown;
+  export function parseMarkdown(source: string, options: {md: unknown; path: string}): {code: PageCode[]};
+}
+
+declare module "@observablehq/framework/dist/libraries.js" {
+  export function getImplicitInputImports(names: Iterable<string>): Set<string>;
+  export function getImplicitFileImports(methods: Iterable<string>): Set<string>;
+}
+
+declare module "@observablehq/framework/dist/javascript/module.js" {
+  type ImportKind = `${"local" | "global"}${"Static" | "Dynamic"}Imports`;
+  export function getModuleInfo(
+    root: string,
+    path: string
+  ): Record<ImportKind | "fileMethods", Set<string>> | undefined;
+}

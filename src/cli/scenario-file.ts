@@ -1,0 +1,47 @@
+// Implements `headroom plan --format scenario`, which writes a scenario that is short enough to review.
+
+import {type ScenarioInput, scenarioFields} from "../lib/inputs/scenario/fields.js";
+import {formatScenarioFile, parseScenarioFile} from "../lib/inputs/scenario/file.js";
+import {lockMachineRatio} from "../lib/inputs/scenario/machine-ratio.js";
+import {pickNonDefaultFields} from "../lib/inputs/scenario/scenario.js";
+import type {CliInvocation} from "./inputs.js";
+
+const MAX_LINE_LENGTH = 100;
+
+/** Formats the settings that differ from the defaults, in their short forms and with one per line. */
+export function formatShortScenario(input: ScenarioInput, {command, catalog, files}: CliInvocation): string {
+  const changed = pickNonDefaultFields(input, catalog);
+  const locked = lockMachineRatio(changed);
+  const saved = command.scenario === undefined ? {} : parseScenarioFile(files.read(command.scenario), catalog).input;
+  // Prices stay in the currency that they were given in.
+  const typed = {...saved, ...command.input};
+  const {regions = scenarioFields.regions.default} = changed;
+  const hasOnlyNames = regions.every(({name, share, ...rest}) => share === regions[0]?.share && isEmpty(rest));
+
+  const settings = {
+    ...JSON.parse(formatScenarioFile({})),
+    ...(changed.clusters && {clusters: changed.clusters}),
+    ...(Number.isInteger(locked.machinesPerCluster) && {machinesPerCluster: locked.machinesPerCluster}),
+    ...(Number.isInteger(locked.machinesPerCluster) ? locked : changed),
+    ...(changed.regions && hasOnlyNames && {regions: regions.map(({name}) => name)}),
+    ...(changed.server && typed.server && {server: typed.server}),
+    ...(changed.vmSizes && typed.vmSizes && {vmSizes: typed.vmSizes})
+  };
+  return `${formatJson(settings, "", true)}\n`;
+}
+
+const isEmpty = (object: object): boolean => Object.values(object).every((value) => value === undefined);
+
+/** Formats JSON with each array or object on one line if it fits. */
+function formatJson(value: unknown, indent: string, isExpanded = false): string {
+  if (typeof value !== "object" || !value) return JSON.stringify(value);
+
+  const isArray = Array.isArray(value);
+  const items = Object.entries(value)
+    .filter(([, item]) => item !== undefined)
+    .map(([key, item]) => (isArray ? "" : `${JSON.stringify(key)}: `) + formatJson(item, `${indent}  `));
+  const [open, close] = isArray ? "[]" : "{}";
+  const line = `${open}${items.join(", ")}${close}`;
+  if (!isExpanded && line.length <= MAX_LINE_LENGTH) return line;
+  return `${open}\n${items.map((item) => `${indent}  ${item}`).join(",\n")}\n${indent}${close}`;
+}

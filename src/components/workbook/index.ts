@@ -1,0 +1,158 @@
+// Defines `headroom/workbook`, the public module for added pages. It loads the catalog and every price book first, so
+// that the row functions are synchronous, as in the library. Its exports are part of the compatibility promise.
+
+import {FileAttachment} from "observablehq:stdlib";
+import type {BomGrouping} from "../../lib/analyses/bom/groups.js";
+import {memoize} from "../../lib/common/engine/memoize.js";
+import {type CsvCell, formatCsv} from "../../lib/common/text/format.js";
+import {priceBookIds} from "../../lib/inputs/catalog/price-books.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {describeUnknownField} from "../../lib/inputs/scenario/file.js";
+import {findSettingKey} from "../../lib/inputs/scenario/short-forms.js";
+import type {BomRow, DesignRow, ForecastRow} from "../../lib/outputs/notebook-rows.js";
+import {
+  type DateOptions,
+  listBomRows,
+  listDesignRows,
+  listForecastRows,
+  listSweepRows,
+  type SweepAxes,
+  type SweepResult
+} from "../../lib/outputs/row-functions.js";
+import {dimElementWhenStale, el} from "../dom.js";
+import {createDownloadButton} from "../download.js";
+import {isScenarioSettled, waitUntilScenarioSettles} from "../page-scenario.js";
+import {createScenarioInput} from "../scenario.js";
+import {fetchPriceBook} from "../state/prices.js";
+import {readSavedPriceBook} from "../state/storage.js";
+import {getTodayIsoDate} from "../state/today.js";
+import type {RowRequest} from "../workers/rows-worker.js";
+import {requestRows} from "./background.js";
+import {createPageRowSource, type Fleet, toFleet} from "./row-source.js";
+
+const [catalog, books] = await Promise.all([
+  FileAttachment("../data/catalog.json").json(),
+  Promise.all(priceBookIds.map((id) => fetchPriceBook(id)))
+]);
+const source = createPageRowSource({catalog, books}, readSavedPriceBook, getTodayIsoDate);
+
+let bar: (HTMLElement & {readonly value: Fleet}) | undefined;
+
+/**
+ * Returns the input bar that all pages share, with its links and undo. Every call returns the same bar.
+ *
+ * @example
+ * const fleet = view(fleetInput());
+ */
+export function fleetInput(): HTMLElement & {readonly value: Fleet} {
+  bar ??= createScenarioInput(catalog, undefined, (input) => toFleet(input, catalog));
+  return bar;
+}
+
+/** Returns the control for a setting of the page's fleet, such as "regions". Its changes join links and undo. */
+export function setting(name: keyof ScenarioInput): HTMLElement {
+  const key = findSettingKey(name);
+  if (!key) throw new Error(describeUnknownField(name));
+  return getControl(key);
+}
+
+/** Returns the BOM that the built-in pages show, with one row per node pool, bucket or other cost. */
+export function bom(scenario?: ScenarioInput, options?: DateOptions): BomRow[] {
+  return listBomRows(source, scenario, options);
+}
+
+/** Forecasts the fleet, its hardware and its cost, with one row per month. */
+export function forecast(scenario?: ScenarioInput, options?: DateOptions): ForecastRow[] {
+  return listForecastRows(source, scenario, options);
+}
+
+/** Ranks designs by TCO, with one row per design. Those that meet the scenario's requirements come first. */
+export function designs(scenario?: ScenarioInput, options?: DateOptions): DesignRow[] {
+  return listDesignRows(source, scenario, options);
+}
+
+/** Plans every combination of the axes, such as `{clusters: [100, 200]}`, with one row per combination. */
+export function sweep<Key extends keyof ScenarioInput>(
+  axes: SweepAxes<Key>,
+  scenario?: ScenarioInput,
+  options?: DateOptions
+): SweepResult<Key>[] {
+  return listSweepRows(source, axes, scenario, options);
+}
+
+const rowFunctionNames = new Map<unknown, RowRequest["name"]>([
+  [bom, "bom"],
+  [forecast, "forecast"],
+  [designs, "designs"],
+  [sweep, "sweep"]
+]);
+
+/**
+ * Calls `bom`, `forecast`, `designs` or `sweep` in a worker once the sliders stop, so that it does not block them.
+ *
+ * @example
+ * const months = await inBackground(forecast, fleet);
+ */
+export async function inBackground<Args extends unknown[], Rows>(
+  rowFunction: (...args: Args) => Rows,
+  ...args: Args
+): Promise<Rows> {
+  const name = rowFunctionNames.get(rowFunction);
+  if (!name) throw new Error("inBackground takes bom, forecast, designs or sweep, as in inBackground(forecast, fleet)");
+
+  const before = bar?.value;
+  if (!isScenarioSettled()) await waitUntilScenarioSettles(undefined);
+  // A drag has outdated this call, and its cell runs again. Asking for the final fleet warms the worker's caches.
+  const current = args.map((arg) => (arg === before ? bar?.value : arg));
+  return (await requestRows({catalog, books}, name, current)) as Rows;
+}
+
+/** Dims an element from the next change of the fleet until its cell replaces it. Use it for background results. */
+export function dimWhenStale<Marked extends Element>(element: Marked): Marked {
+  return dimElementWhenStale(element);
+}
+
+/** Returns a button that downloads an array of rows, or an Arquero table, as CSV. */
+export function csvButton(rows: Iterable<object>, fileName = "headroom.csv"): HTMLElement {
+  const build = () => {
+    const all = [...rows] as Record<string, CsvCell>[];
+    return {name: fileName, content: formatCsv([...new Set(all.flatMap(Object.keys))], all)};
+  };
+  return createDownloadButton("Download CSV", build, {name: `Download CSV: ${fileName}`});
+}
+
+/** Returns the BOM table of the page's fleet, grouped by "tier", "region" or "line". It updates itself. */
+export function bomTable(by: BomGrouping = "tier"): HTMLElement {
+  if (!["tier", "region", "line"].includes(by))
+    throw new Error('bomTable follows the input bar, and takes only "tier", "region" or "line"');
+  return getBomTable(by);
+}
+
+/** Returns the architecture diagram of the page's fleet. It updates itself. */
+export function diagram(): HTMLElement {
+  return getDiagram();
+}
+
+/** Returns the table that compares layouts for the page's fleet. It updates itself. */
+export function layoutTable(): HTMLElement {
+  return getLayoutTable();
+}
+
+/** Defines a part of the page whose code loads on first use. A cell that runs again gets the same element. */
+function defineSection<Args extends unknown[]>(
+  create: (sections: typeof import("./sections.js"), bar: HTMLElement, ...args: Args) => Node | Promise<Node>
+): (...args: Args) => HTMLElement {
+  return memoize((...args: Args) => {
+    const element = el("div", "workbook-section", el("observablehq-loading" as "div", ""));
+    import("./sections.js")
+      .then((sections) => create(sections, fleetInput(), ...args))
+      .catch((error: unknown) => `${error}. Reload the page to try again.`)
+      .then((content) => element.replaceChildren(content));
+    return element;
+  });
+}
+
+const getControl = defineSection((sections, _, key: keyof ScenarioInput) => sections.createSettingControl(key));
+const getBomTable = defineSection((sections, input, by: BomGrouping) => sections.createBomTable(input, by));
+const getDiagram = defineSection((sections, input) => sections.createDiagram(input));
+const getLayoutTable = defineSection((sections, input) => sections.createLayoutTable(input));

@@ -1,0 +1,89 @@
+// Keeps the built-in tables, diagram and controls up to date on an added page, where no cells wire them.
+
+import {explainPlanOrBomNumberAtPath} from "../../lib/analyses/bom/explain.js";
+import type {BomGrouping} from "../../lib/analyses/bom/groups.js";
+import type {FieldKey} from "../../lib/inputs/scenario/fields.js";
+import {getEditingSettingKey} from "../../lib/inputs/scenario/forms/settings-layout.js";
+import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
+import {type CurrentAndBaselinePlans, renderBomTable} from "../bom-table.js";
+import {createReplacedSection, type UpdatablePageSection} from "../dom.js";
+import {registerDisplayedPlan} from "../explain.js";
+import {createGeneratorFromScenarioStore, getScenarioStore} from "../page-scenario.js";
+import {loadPricesAndComputePlan, type PlanRenderContext, watchBaselinePlan} from "../state/live-plan.js";
+import {loadCatalogWithPrices} from "../state/prices.js";
+import {watchBaselineQuery, watchQuery} from "../workers/watch.js";
+
+export function createBomTable(bar: HTMLElement, by: BomGrouping): HTMLElement {
+  const section = createReplacedSection((view: CurrentAndBaselinePlans) => renderBomTable(view, by));
+  return follow(section, {
+    live: watchPlan(bar),
+    baseline: watchBaselinePlan(),
+    forecast: watchQuery("forecast"),
+    baselineForecast: watchBaselineQuery("forecast")
+  });
+}
+
+export async function createDiagram(bar: HTMLElement): Promise<HTMLElement> {
+  const {createArchitectureDiagramSection} = await import("../overview/architecture.js");
+  return follow(createArchitectureDiagramSection(), {
+    live: watchPlan(bar),
+    baseline: watchBaselinePlan(),
+    offers: watchQuery("tiers")
+  });
+}
+
+export async function createLayoutTable(bar: HTMLElement): Promise<HTMLElement> {
+  const {section} = await import("../overview/layouts.js");
+  return follow(section, {live: watchPlan(bar), named: watchQuery("layouts"), ranked: watchQuery("rankedLayouts")});
+}
+
+/** Creates the control that the Settings drawer has for a setting. */
+export async function createSettingControl(key: FieldKey): Promise<HTMLElement> {
+  const [{createSettingInput}, store] = await Promise.all([import("../settings/panel.js"), getScenarioStore()]);
+  const control = createSettingInput(getEditingSettingKey(key), store, `page-${key}`);
+
+  async function show(): Promise<void> {
+    const catalog = await loadCatalogWithPrices(store.catalog, store.value);
+    control.show({scenario: completeScenario(store.value, store.catalog), input: store.value, catalog});
+  }
+
+  store.on("change", show);
+  await show();
+  return control;
+}
+
+/** Yields the plan whenever the input bar has a new value, at most once per frame. */
+function watchPlan(bar: HTMLElement): AsyncGenerator<Promise<PlanRenderContext>> {
+  return createGeneratorFromScenarioStore((store, notify) => {
+    let frame = 0;
+    const update = async () => {
+      const live = await loadPricesAndComputePlan(store.catalog, store.value);
+      registerDisplayedPlan(live.plan, live.catalog, "", explainPlanOrBomNumberAtPath);
+      return live;
+    };
+    bar.addEventListener("input", () => {
+      cancelAnimationFrame(frame);
+      frame = requestAnimationFrame(() => notify(update()));
+    });
+    notify(update());
+  });
+}
+
+type Sources<State> = {readonly [Key in keyof State]-?: AsyncGenerator<State[Key] | Promise<State[Key]>>};
+
+/** Shows the latest value of every source in a section, once each has one. Returns the section's element. */
+function follow<State>({element, show}: UpdatablePageSection<State>, sources: NoInfer<Sources<State>>): HTMLElement {
+  const state: Record<string, unknown> = {};
+  const entries = Object.entries<AsyncGenerator<unknown>>(sources);
+
+  async function read(key: string, source: AsyncGenerator<unknown>): Promise<void> {
+    for await (const value of source) {
+      state[key] = value;
+      if (Object.keys(state).length === entries.length) show({...state} as State);
+    }
+  }
+
+  for (const [key, source] of entries)
+    read(key, source).catch((error: unknown) => element.replaceChildren(`${error}. Reload the page to try again.`));
+  return element;
+}

@@ -1,0 +1,28 @@
+// Defines how a team's site stores its plan and price book in its pages.
+
+import {escapeHtml} from "../../common/text/html.js";
+import {scenarioFields} from "./fields.js";
+
+export interface SitePlan {
+  /** The plan, as the query of a share link. */
+  readonly query: string;
+  readonly book?: {readonly name: string; readonly text: string} | undefined;
+}
+
+/** Adds the plan to a page as meta elements, which need no request and no change to the security policy. */
+export function addPlanToPage(html: string, {query, book}: SitePlan): string {
+  const elements = [
+    `<meta name="headroom-plan" content="${escapeHtml(query)}">\n`,
+    book ? `<meta name="headroom-book" data-name="${escapeHtml(book.name)}" content="${escapeHtml(book.text)}">\n` : ""
+  ];
+  return html.replace("</head>\n<body", (end) => elements.join("") + end);
+}
+
+/** Names a site's price book after its file and the hash of its content, so that a link cannot get other prices. */
+export function formatSiteBookName(fileName: string, hash: string): string {
+  const suffix = ` (version ${hash})`;
+  const name = fileName.replace(/\p{Cc}/gu, "").trim();
+  return name.slice(0, scenarioFields.ownBook.maxLength - suffix.length).replace(/\p{Cs}/u, "") + suffix;
+}
+
+export const isSiteBookName = (name: string): boolean => / \(version [\da-z]+\)$/.test(name);

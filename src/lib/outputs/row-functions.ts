@@ -1,0 +1,141 @@
+// Implements `bom`, `forecast`, `designs` and `sweep` for both the library and `headroom/workbook`.
+
+import {isUpfrontAdjusted} from "../analyses/bom/upfront.js";
+import {buildDesignReport} from "../analyses/designs/report.js";
+import {forecastGrowth} from "../analyses/growth/forecast.js";
+import {findExtraHostPurchase} from "../analyses/growth/money.js";
+import {MAX_SWEEP_SCENARIOS} from "../analyses/sweep/grid.js";
+import {parsePartialDate} from "../common/text/dates.js";
+import {formatNumber} from "../common/text/format.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import type {ScenarioInput} from "../inputs/scenario/fields.js";
+import {validateScenario} from "../inputs/scenario/file.js";
+import {mergeSettings} from "../inputs/scenario/machine-ratio.js";
+import {type FieldValidationError, formatFieldValidationError} from "../inputs/scenario/scenario.js";
+import {expandShortForms, implyGrowthMode} from "../inputs/scenario/short-forms.js";
+import {scaleClusterProfiles} from "../model/base/region-loads.js";
+import {planBom} from "../model/plan/bom-plan.js";
+import {type PreparedScenario, prepareScenario} from "../model/plan/prepare.js";
+import {
+  type BomRow,
+  type DesignRow,
+  type ForecastRow,
+  type SweepRow,
+  toBomRows,
+  toDesignRows,
+  toForecastRows,
+  toSweepRow
+} from "./notebook-rows.js";
+
+/** What differs between the library and a page. */
+export interface RowSource {
+  readonly catalog: Catalog;
+  /** Returns the catalog with a scenario's price books. The model keeps its caches per catalog, so reuse the result. */
+  readonly getPricedCatalog: (input: ScenarioInput) => Catalog;
+  /** Returns the current ISO date. */
+  readonly getToday: () => string;
+  /** Finds a valid setting that the plan cannot use. Without this function, the plan ignores such settings. */
+  readonly findUnusableInput?: (prepared: PreparedScenario) => FieldValidationError | undefined;
+  /** Whether a BOM for today's fleet has the rows that adjust its upfront cost to the first order, as on the site. */
+  readonly adjustsTodaysBom?: boolean;
+}
+
+export interface DateOptions {
+  /** The ISO date from which growth counts. It defaults to the current date. */
+  readonly today?: string;
+}
+
+export type SweepAxes<Key extends keyof ScenarioInput> = {readonly [Field in Key]: readonly ScenarioInput[Field][]};
+export type SweepResult<Key extends keyof ScenarioInput> = SweepRow &
+  Required<Pick<ScenarioInput, Exclude<Key, keyof SweepRow>>>;
+
+export function listBomRows(source: RowSource, scenario: ScenarioInput = {}, options: DateOptions = {}): BomRow[] {
+  const {input, catalog} = readScenario(source, scenario, options);
+  const planned = planBom(input, catalog);
+  const isAdjusted = (source.adjustsTodaysBom || input.sizedFor === "first-order") && isUpfrontAdjusted(planned);
+  const money = isAdjusted ? forecastGrowth(input, catalog, resolveToday(source, options)).money : undefined;
+  return toBomRows(planned, findExtraHostPurchase(planned, money));
+}
+
+export function listForecastRows(
+  source: RowSource,
+  scenario: ScenarioInput = {},
+  options: DateOptions = {}
+): ForecastRow[] {
+  const {input, catalog} = readScenario(source, scenario, options);
+  if (input.mode === "milestones" && !input.milestones?.length)
+    throw new Error('milestones must have at least one entry if mode is "milestones"');
+  return toForecastRows(forecastGrowth(input, catalog, resolveToday(source, options)));
+}
+
+export function listDesignRows(
+  source: RowSource,
+  scenario: ScenarioInput = {},
+  options: DateOptions = {}
+): DesignRow[] {
+  const {input, catalog} = readScenario(source, scenario, options);
+  return toDesignRows(buildDesignReport(input, catalog, resolveToday(source, options)).designs);
+}
+
+export function listSweepRows<Key extends keyof ScenarioInput>(
+  source: RowSource,
+  axes: SweepAxes<Key>,
+  scenario: ScenarioInput = {},
+  options: DateOptions = {}
+): SweepResult<Key>[] {
+  let combinations: object[] = [{}];
+  for (const [key, values] of Object.entries(axes)) {
+    if (!Array.isArray(values))
+      throw new Error(`axes.${key} must be an array of values, got ${JSON.stringify(values)}`);
+    if (combinations.length * values.length > MAX_SWEEP_SCENARIOS)
+      throw new Error(`axes must produce at most ${formatNumber(MAX_SWEEP_SCENARIOS)} scenarios`);
+    combinations = combinations.flatMap((others) => values.map((value) => ({...others, [key]: value})));
+  }
+
+  // A fixed input may suit only some combinations, such as an AWS quota in a sweep over providers.
+  const points = combinations.map((varied) => ({
+    varied,
+    ...loadScenario(source, varyScenario(expandShortForms(scenario), expandShortForms({...varied})), options)
+  }));
+  const problems = points.flatMap((point) => source.findUnusableInput?.(point) ?? []);
+  const problem = problems.find(({field}) => problems.length === points.length || Object.hasOwn(axes, field));
+  if (problem) throw new Error(formatFieldValidationError(problem));
+
+  return points.map(({varied, input, catalog}) => ({
+    ...(varied as Required<Pick<ScenarioInput, Key>>),
+    ...toSweepRow(planBom(input, catalog))
+  }));
+}
+
+/** Applies one combination of a sweep. Cluster profiles keep their proportions if the cluster count varies. */
+function varyScenario(scenario: ScenarioInput, varied: ScenarioInput): ScenarioInput {
+  const merged = mergeSettings(scenario, varied);
+  if (!scenario.classes?.length || varied.classes || varied.clusters === undefined) return merged;
+
+  const {classes = []} = validateScenario({classes: scenario.classes});
+  const {clusters = 0} = validateScenario({clusters: varied.clusters});
+  return {...merged, classes: scaleClusterProfiles(classes, clusters)};
+}
+
+/**
+ * Validates and prepares a scenario.
+ *
+ * @throws Error that names the invalid field and the values it accepts
+ */
+export function readScenario(source: RowSource, scenario: ScenarioInput, options: DateOptions): PreparedScenario {
+  const prepared = loadScenario(source, scenario, options);
+  const problem = source.findUnusableInput?.(prepared);
+  if (problem) throw new Error(formatFieldValidationError(problem));
+  return prepared;
+}
+
+function loadScenario(source: RowSource, scenario: ScenarioInput, options: DateOptions): PreparedScenario {
+  const input = implyGrowthMode(validateScenario(scenario, source.catalog));
+  return prepareScenario(input, source.getPricedCatalog(input), resolveToday(source, options));
+}
+
+function resolveToday({getToday}: RowSource, {today = getToday()}: DateOptions): string {
+  const parsed = parsePartialDate(String(today));
+  if ("date" in parsed && parsed.date === today && /^\d{4}-\d\d-\d\d$/.test(today)) return today;
+  throw new Error(`options.today must be a date such as 2027-01-31, got ${JSON.stringify(today)}`);
+}
