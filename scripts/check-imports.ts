@@ -20,7 +20,7 @@ export function describeUnavailableImport(code: readonly PageCode[], path: strin
 
   const advice = /^headroom(\/|$)/.test(missing)
     ? 'Import from "headroom/workbook" instead.'
-    : 'Install it with "npm install --save-dev", and import it by name, as in: import * as name from "package".';
+    : "Install the package with npm, and import it by its name alone.";
   return `"${missing}" is not available, because the site loads nothing from other hosts. ${advice}`;
 }
 

@@ -24,11 +24,14 @@ function runBuildScript(): number {
 
 /** Bundles the code, and keeps the bundle, the data and the search index up to date. */
 async function preparePreview(): Promise<void> {
-  const {prepareFrameworkCache, watchDataTables} = await import("./framework.js");
+  const {prepareFrameworkCache, runDataLoaders, watchDataTables} = await import("./framework.js");
   const {watchSite} = await import("./bundle-site.js");
   const {cachePagePackages} = await import("./page-packages.js");
 
+  console.log("Bundling the code…");
   prepareFrameworkCache();
+  // An added page needs all of these files at once. If a table is invalid, Framework runs the loader again and reports it.
+  await runDataLoaders(["src/data/catalog.json.ts", "src/data/prices/[book].json.ts"], new Date()).catch(() => {});
   watchDataTables(["data", "src/lib/inputs/catalog"], "src/data");
   watch("src/pages", () => utimesSync("src/data/search.json.ts", new Date(), new Date()));
   await Promise.all([watchSite(), cachePagePackages()]);

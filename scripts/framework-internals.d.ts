@@ -15,7 +15,7 @@ declare module "@observablehq/framework/dist/markdown.js" {
     readonly mode: "block" | "inline" | "jsx";
   }
   export function createMarkdownIt(): unknown;
-  export function parseMarkdown(source: string, options: {md: unknown; path: string}): {code: PageCode[]};
+  export function parseMarkdown(source: string, options: {md: unknown; path: string}): {body: string; code: PageCode[]};
 }
 
 declare module "@observablehq/framework/dist/libraries.js" {

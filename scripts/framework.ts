@@ -19,7 +19,7 @@ const optionalLibraries = [
  * Framework asks the registry for the latest version of each one, used or not, unless a versioned directory exists.
  */
 export function prepareFrameworkCache(): void {
-  for (const folder of ["data", "schema", "pages", "_observablehq", "_import", "_npm"]) {
+  for (const folder of ["data", "schema", "pages", "_observablehq", "_import", "_npm", "_node"]) {
     rmSync(`${FRAMEWORK_CACHE}/${folder}`, {recursive: true, force: true});
   }
   for (const name of optionalLibraries) mkdirSync(`${FRAMEWORK_CACHE}/_npm/${name}@0.0.0`, {recursive: true});
@@ -29,16 +29,21 @@ export function prepareFrameworkCache(): void {
 const FIXED_MODIFIED_TIME = new Date("2000-01-01T00:00:00Z");
 
 /**
- * Runs all data loaders in this process and writes their output to Framework's cache. Framework would start a process
+ * Runs data loaders in this process and writes their output to Framework's cache. Framework would start a process
  * per loader, each recompiling the sources and revalidating the tables. [book].json.ts runs once per price book.
+ *
+ * @param modified the output's modification time. The preview reruns a loader that is newer than its output.
  */
-export async function runDataLoaders(): Promise<void> {
-  for (const loader of [...findDataLoaders("src/data"), ...findDataLoaders("src/schema")])
+export async function runDataLoaders(
+  loaders = [...findDataLoaders("src/data"), ...findDataLoaders("src/schema")],
+  modified = FIXED_MODIFIED_TIME
+): Promise<void> {
+  for (const loader of loaders)
     for (const book of loader.includes("[book]") ? priceBookIds : [""]) {
       const output = loader.replace("src", FRAMEWORK_CACHE).replace("[book]", book).slice(0, -".ts".length);
       mkdirSync(dirname(output), {recursive: true});
       writeFileSync(output, await captureLoaderOutput(loader, book ? [`--book=${book}`] : []));
-      utimesSync(output, FIXED_MODIFIED_TIME, FIXED_MODIFIED_TIME);
+      utimesSync(output, modified, modified);
     }
 }
 

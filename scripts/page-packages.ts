@@ -18,25 +18,35 @@ export const WORKBOOK_SCRIPT = '<script type="module" id="headroom-workbook" src
 /** Writes the packages and `headroom/workbook` to the cache, and returns the names of the bundled packages. */
 export async function cachePagePackages(): Promise<string[]> {
   cacheWorkbookModule();
-  const bundles = await Promise.all(
-    pagePackages.map((name) => {
-      const file = getCachePath(name);
-      const paths = {d3: posix.relative(posix.dirname(file), getCachePath("d3"))};
-      return build({
-        input: name,
-        external: name === "d3" ? [] : ["d3"],
-        checks: {pluginTimings: false},
-        output: {file, paths, minify: true, comments: false}
-      });
-    })
-  );
-  return listPackages(bundles.flatMap(({output}) => output[0].moduleIds));
+  return listPackages((await Promise.all(pagePackages.map(cachePackage))).flat());
 }
 
-const readVersion = (folder: string): string => JSON.parse(readFileSync(`${folder}/package.json`, "utf8")).version;
+/** Bundles a package into one file, and returns the paths of its sources. */
+async function cachePackage(name: string): Promise<string[]> {
+  const d3 = `${posix.relative(getVersionedName(name), getVersionedName("d3"))}/_esm.js`;
+  const {output} = await build({
+    input: name,
+    external: name === "d3" ? [] : ["d3"],
+    checks: {pluginTimings: false},
+    write: false,
+    output: {paths: {d3}, minify: true, comments: false}
+  });
+  const [{code, moduleIds}] = output;
 
-const getCachePath = (name: string): string =>
-  `${FRAMEWORK_CACHE}/_npm/${name}@${readVersion(`node_modules/${name}`)}/_esm.js`;
+  writeToCache(`_npm/${getVersionedName(name)}/_esm.js`, code);
+  // An import by name reads this copy. Framework's own would have Arquero's imports of Node.js modules.
+  writeToCache(`_node/${getVersionedName(name)}/index.js`, code.replaceAll(d3, d3.replace("_esm", "index")));
+  return moduleIds;
+}
+
+function getVersionedName(name: string, folder = `node_modules/${name}`): string {
+  return `${name}@${JSON.parse(readFileSync(`${folder}/package.json`, "utf8")).version}`;
+}
+
+function writeToCache(path: string, text: string): void {
+  mkdirSync(posix.dirname(`${FRAMEWORK_CACHE}/${path}`), {recursive: true});
+  writeFileSync(`${FRAMEWORK_CACHE}/${path}`, text);
+}
 
 /**
  * Framework resolves `headroom/workbook` through the exports of package.json, and would bundle a second copy of the
@@ -45,10 +55,8 @@ const getCachePath = (name: string): string =>
 function cacheWorkbookModule(): void {
   const exports = readFileSync(WORKBOOK_SOURCE, "utf8").matchAll(/^export (?:async )?function (\w+)/gm);
   const names = Array.from(exports, ([, name]) => name).join(", ");
-  const folder = `${FRAMEWORK_CACHE}/_node/headroom@${readVersion(".")}`;
-  mkdirSync(folder, {recursive: true});
-  writeFileSync(
-    `${folder}/workbook.js`,
+  writeToCache(
+    `_node/${getVersionedName("headroom", ".")}/workbook.js`,
     `export const {${names}} = await import(document.getElementById("headroom-workbook").src);\n`
   );
 }

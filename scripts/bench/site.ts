@@ -21,6 +21,7 @@ const STEPS_PER_DRAG = 20;
 const EDITS_PER_ROUND = 4;
 const SLOW_ROUNDS = 1;
 const MAX_SCRIPT_KB = 450;
+const MAX_NOTEBOOK_SCRIPT_KB = 600;
 const TIMEOUT_SECONDS = 120;
 /** The page and its workers count as idle once they have built no plan for this long. */
 const IDLE_MS = 3_000;
@@ -95,9 +96,10 @@ export async function* benchmarkSite({roots, isQuick}: BenchmarkRun): AsyncItera
     for await (const result of benchmarkScenario(browser, sites, plan, isQuick ? 1 : ROUNDS))
       yield {...result, name: `${result.name}, ${name}`};
 
-  for (const {path, title} of sitePages) {
+  for (const {path, title} of [...sitePages, {path: "pages/notebook", title: "Notebook"}]) {
     const kB = (await measureScriptBytes(browser, `${sites[0]?.address}${path}`)) / 1_000;
-    yield {name: `JavaScript, gzipped, ${title}`, values: [kB], unit: "kB", maxValue: MAX_SCRIPT_KB};
+    const maxValue = title === "Notebook" ? MAX_NOTEBOOK_SCRIPT_KB : MAX_SCRIPT_KB;
+    yield {name: `JavaScript, gzipped, ${title}`, values: [kB], unit: "kB", maxValue};
   }
   await browser.close();
 }

@@ -27,7 +27,7 @@ export function listOwnPages(folder = new URL("../pages/", moduleUrl)): SitePage
         path: `pages/${name}`,
         title: String(title ?? /^# ([^$\r\n]+)$/m.exec(source)?.[1] ?? name),
         question: String(description ?? ""),
-        ...(menu !== false && {menu: menu === "main" ? "main" : "more"})
+        menu: menu === "main" ? "main" : "more"
       }
     ];
   });

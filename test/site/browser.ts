@@ -11,8 +11,8 @@ import {sitePages} from "../../src/navigation/pages.js";
 import {open, waitForPageLoad} from "./page-load.js";
 import {waitForPaint} from "./rendering.js";
 
-/** The path of every page, relative to the site root. */
-export const paths = sitePages.map(({path}) => path);
+/** The path of every page that Headroom ships, relative to the site root. */
+export const paths = [...sitePages.map(({path}) => path), "pages/notebook"];
 
 export const desktopViewport = {width: 1440, height: 900};
 export const phoneViewport = {width: 390, height: 844};

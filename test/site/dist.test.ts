@@ -1,6 +1,7 @@
 import {existsSync, readdirSync, readFileSync, statSync} from "node:fs";
 import {dirname, join} from "node:path";
 import {describe, expect, inject, test} from "vitest";
+import {isBuiltInPage, listOwnPages} from "../../src/data/own-pages.js";
 import {movedPages, resolveMovedPage, resolveMovedSection} from "../../src/navigation/moved.js";
 import {paths} from "./browser.js";
 
@@ -9,6 +10,7 @@ const files = readdirSync(distFolder, {recursive: true, encoding: "utf8"}).filte
   statSync(join(distFolder, file)).isFile()
 );
 const pages = files.filter((file) => file.endsWith(".html"));
+const builtInPages = pages.filter((page) => isBuiltInPage(page.replace(".html", "")));
 const read = (file: string) => readFileSync(join(distFolder, file), "utf8");
 
 /** Returns everything that a page loads or links to: script imports, workers, and href and src attributes. */
@@ -27,7 +29,8 @@ function exists(file: string, reference: string): boolean {
 
 describe("the built site", () => {
   test("contains exactly the expected pages", () => {
-    const all = [...paths, ...Object.keys(movedPages).map((page) => `pages/${page}`)];
+    const added = listOwnPages().map(({path}) => path);
+    const all = [...new Set([...paths, ...added]), ...Object.keys(movedPages).map((page) => `pages/${page}`)];
     expect(pages.sort()).toEqual(all.map((path) => `${path || "index"}.html`).sort());
   });
 
@@ -107,23 +110,30 @@ describe("the built site", () => {
     expect(styles.filter((file) => /url\(["']?https?:|@import\s+["']https?:/.test(read(file)))).toEqual([]);
   });
 
-  test("has no Node.js imports, unversioned modules or CDN packages", () => {
+  test("has no Node.js imports, unversioned modules or notebook packages on its built-in pages", () => {
     const modules = files.filter((file) => file.endsWith(".js"));
     expect(modules.filter((file) => /(?:from|import)\s*["']node:/.test(read(file)))).toEqual([]);
     expect(files.filter((file) => file.includes("@undefined"))).toEqual([]);
-    expect(existsSync(join(distFolder, "_npm"))).toBe(false);
+    expect(builtInPages.filter((page) => /\/_(npm|node)\//.test(read(page)))).toEqual([]);
   });
 
-  test("does not bundle zod or arquero", () => {
-    const modules = files.filter((file) => file.endsWith(".js"));
-    expect(
-      modules.filter((file) => /_node\/(zod|arquero)/.test(file) || /ZodError|flechette/.test(read(file)))
-    ).toEqual([]);
+  test("gives every page a policy, which allows eval only on the Notebook", () => {
+    const policies = paths.map(
+      (path) => /http-equiv="Content-Security-Policy" content="([^"]+)/.exec(read(`${path || "index"}.html`))?.[1]
+    );
+    expect(policies).toEqual(paths.map(() => expect.stringMatching(/^default-src 'self'; script-src 'self' /)));
+    expect(paths.filter((_, index) => policies[index]?.includes("'unsafe-eval'"))).toEqual(["pages/notebook"]);
+  });
+
+  test("does not bundle zod or arquero with the planner", () => {
+    const modules = files.filter((file) => /^_import\/bundle\/.*\.js$/.test(file));
+    expect(modules.length).toBeGreaterThan(50);
+    expect(modules.filter((file) => /ZodError|flechette|\/arquero@/.test(read(file)))).toEqual([]);
   });
 
   test("includes license notices for its bundled packages", () => {
     const notices = read("third-party-notices.txt");
-    for (const name of ["d3-array", "@observablehq/plot", "htl", "@observablehq/runtime"])
+    for (const name of ["d3-array", "@observablehq/plot", "htl", "@observablehq/runtime", "@observablehq/inputs"])
       expect(notices).toMatch(new RegExp(`^${name} \\d+\\.\\d+\\.\\d+, (ISC|MIT)\n\n.*Copyright`, "ms"));
   });
 

@@ -10,11 +10,9 @@ import {
   statSync,
   writeFileSync
 } from "node:fs";
-import {createServer} from "node:http";
 import {tmpdir} from "node:os";
 import {basename, join, resolve} from "node:path";
 import {sum} from "d3-array";
-import sirv from "sirv";
 import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import {plan} from "../../src/lib/model/plan/plan.js";
 import {fioFile, fioJob} from "../operations/health-check/fio-results.js";
@@ -24,6 +22,7 @@ import {formatVectorPlan, vectors, withoutVersion} from "../support/vectors.js";
 import {readHeadline, visit} from "./browser.js";
 import {startCommentServer} from "./comment-server.js";
 import {actionSteps, createRepositoryWithChange, git, runStep, templateStep} from "./pipelines.js";
+import {serveFolder} from "./serve-folder.js";
 
 const MAX_TARBALL_BYTES = 8_000_000;
 
@@ -151,6 +150,22 @@ describe("the npm package", () => {
     }
   });
 
+  test("writes the manual's team site, which opens under a subpath with the CLI's TCO", async () => {
+    const [, fleet = ""] = /^```json\n(.*?)^```$/ms.exec(readFileSync("docs/hosting.md", "utf8")) ?? [];
+    writeFileSync(join(empty, "fleet.json"), fleet);
+    const written = runInInstallFolder(command, "site", "--scenario", "fleet.json", "--out", "team/capacity");
+    expect(written).toMatchObject({status: 0, stderr: ""});
+    const report = runInInstallFolder(command, "plan", "--scenario", "fleet.json", "--format", "table").stdout;
+    const [, tco] = /^3-year TCO +(€[\d,]+)/m.exec(report) ?? [];
+
+    const {page, problems} = await visit("", {
+      site: `${await serveFolder(join(empty, "team"))}capacity/`,
+      folded: true
+    });
+    await expect.poll(() => page.locator(".key-figures").textContent()).toContain(tco ?? "a TCO in the report");
+    expect(problems).toEqual([]);
+  });
+
   test("ships self-contained type declarations that reject invalid calls", () => {
     copyFileSync("test/fixtures/library-consumer.ts", join(empty, "consumer.ts"));
     const {stdout} = spawnSync(
@@ -163,16 +178,10 @@ describe("the npm package", () => {
 
   test("runs the plain HTML example in a browser", async () => {
     copyFileSync("examples/plain.html", join(empty, "plain.html"));
-    const serve = sirv(empty);
-    const server = createServer((request, response) => serve(request, response)).listen(0, "127.0.0.1");
-    await once(server, "listening");
-    const {port} = server.address() as {port: number};
-    const {page, problems} = await visit("plain.html", {site: `http://127.0.0.1:${port}/`, folded: true});
+    const {page, problems} = await visit("plain.html", {site: await serveFolder(empty), folded: true});
     await page.getByRole("slider").fill("600");
     await expect.poll(() => page.locator("output").textContent()).toMatch(/^600 clusters need \d+ nodes/);
     expect(problems).toEqual([]);
-    await page.context().close();
-    server.close();
   });
 
   test("runs the Observable Framework example with the real Arquero and Plot", () => {

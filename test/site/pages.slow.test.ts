@@ -5,11 +5,11 @@ import {sum} from "d3";
 import {describe, expect, inject, test} from "vitest";
 import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-defaults.js";
 import {movedPages} from "../../src/navigation/moved.js";
-import {sitePages} from "../../src/navigation/pages.js";
 import {
   desktopViewport,
   expandSections,
   explainsNumber,
+  paths,
   phoneViewport,
   readHeadline,
   resize,
@@ -23,11 +23,13 @@ import {revealAllSections, waitUntilStable} from "./rendering.js";
 import {findAxeViolations} from "./violations.js";
 
 describe("every page", () => {
-  for (const {path} of sitePages)
+  for (const path of paths)
     test(`/${path} renders without errors and passes accessibility, layout and size checks`, async () => {
       const {page, problems, requests} = await visit(path, {colorScheme: "light", folded: true});
       await waitUntilStable(page);
-      expect.soft(scriptBytes(requests), "before the page is scrolled").toBeLessThan(450_000);
+      expect
+        .soft(scriptBytes(requests), "before the page is scrolled")
+        .toBeLessThan(path === "pages/notebook" ? 600_000 : 450_000);
       await expandSections(page);
       await waitUntilStable(page);
       await revealAllSections(page);

@@ -1,6 +1,7 @@
 // Creates the Health check page's controls: the scenario bar, the sample toggle and the script download buttons.
 
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import type {ParsedHealthCheckFiles} from "../../operations/detected-scenario.js";
 import {buildPromqlScript} from "../../operations/health-check/prometheus.js";
 import type {HealthCheckDefinitions} from "../../operations/health-check/tables.js";
@@ -14,7 +15,9 @@ import type {CompletedHealthCheck} from "./health-check.js";
  * Creates the Health check page's bar of fleet inputs. It starts hidden and with no settings, because the values come
  * from a cluster snapshot that the user has yet to load.
  */
-export function createInitiallyHiddenScenarioBar(catalog: Catalog): ReturnType<typeof createScenarioInput> {
+export function createInitiallyHiddenScenarioBar(
+  catalog: Catalog
+): ReturnType<typeof createScenarioInput<ScenarioInput>> {
   return Object.assign(createScenarioInput(catalog, {}), {hidden: true});
 }
 

@@ -1,0 +1,116 @@
+import {mkdirSync, readFileSync, writeFileSync} from "node:fs";
+import {join} from "node:path";
+import {describe, expect, test} from "vitest";
+import type {SitePlan} from "../../src/lib/inputs/scenario/site-plan.js";
+import {formatPriceBookCsv} from "../../src/lib/model/cost/custom-price-book.js";
+import {serveSite} from "../../src/system/serve-site.js";
+import {writeSite} from "../../src/system/write-site.js";
+import {commandLine, commandOutput} from "../support/cli-files.js";
+import {priceBook} from "../support/library.js";
+import {tempDirForTest} from "../support/temporary.js";
+
+describe("headroom site", () => {
+  async function run(flags: string, texts: Record<string, string> = {}) {
+    const plans: (SitePlan | undefined)[] = [];
+    const {said} = await commandLine(`site ${flags}`, texts, {writeSite: async (_, plan) => void plans.push(plan)});
+    return {said, plans};
+  }
+
+  function createSite(): string {
+    const folder = tempDirForTest();
+    writeFileSync(join(folder, "index.html"), "<head>\n</head>\n<body>");
+    writeFileSync(join(folder, "content-security-policy.txt"), "default-src 'self'");
+    return folder;
+  }
+
+  test("requires --out", async () => {
+    await expect(run("--clusters 420")).rejects.toThrow("site requires --out");
+  });
+
+  test("says that visitors can read the price book, and rejects an invalid one", async () => {
+    const flags = "--clusters 420 --price-file quotes/acme.csv --out public";
+    const text = formatPriceBookCsv(await priceBook("onprem"));
+    const {said, plans} = await run(flags, {"quotes/acme.csv": text});
+    expect(said).toEqual([expect.stringContaining("every visitor can read")]);
+    expect(plans[0]?.book).toEqual({name: expect.stringMatching(/^acme\.csv \(version \w{8}\)$/), text});
+    await expect(run(flags, {"quotes/acme.csv": "id,usd\nonprem/server-usd,many"})).rejects.toThrow("quotes/acme.csv");
+  });
+
+  test("overwrites nothing without --force, and keeps other files with it", () => {
+    const out = join(tempDirForTest(), "public");
+    const read = (file: string) => readFileSync(join(out, file), "utf8");
+    mkdirSync(out);
+    for (const file of ["index.html", "CNAME"]) writeFileSync(join(out, file), "mine");
+
+    expect(() => writeSite(createSite(), out, {query: "?clusters=7"}, false)).toThrow("--force");
+    expect(read("index.html")).toBe("mine");
+    writeSite(createSite(), out, {query: "?clusters=7"}, true);
+    expect([read("index.html"), read("CNAME")]).toEqual([expect.stringContaining('content="?clusters=7"'), "mine"]);
+  });
+
+  test("does not write into the site that it copies", () => {
+    const site = createSite();
+    for (const out of [site, join(site, "public")])
+      expect(() => writeSite(site, out, {query: "?clusters=7"}, true)).toThrow("own copy");
+  });
+
+  test("writes the page that headroom serve sends", async () => {
+    const [site, out] = [createSite(), tempDirForTest()];
+    const plan = {query: "?clusters=7", book: {name: "préis.csv", text: "id,usd"}};
+    writeSite(site, out, plan, false);
+    const response = await fetch(await serveSite({port: 0, host: "127.0.0.1", plan}, site));
+    expect(await response.text()).toBe(readFileSync(join(out, "index.html"), "utf8"));
+  });
+});
+
+describe("plan --format scenario", () => {
+  const flags =
+    "--clusters 420 --machines 10500 --provider vsphere --regions fra,ams --hosts new --currency EUR:0.92 --server R660=32x512:7.68TB@14500EUR";
+
+  test("writes one line per setting, as it was given", async () => {
+    const text = await commandOutput(`plan --format scenario ${flags}`);
+    expect(JSON.parse(text)).toEqual({
+      schema: "headroom.scenario/2",
+      version: expect.any(Number),
+      clusters: 420,
+      machinesPerCluster: 25,
+      provider: "vsphere",
+      regions: ["fra", "ams"],
+      hosts: "new",
+      currency: {EUR: 0.92},
+      server: ["R660=32x512:7.68TB@14500EUR"]
+    });
+    expect(text.trim().split("\n")).toHaveLength(11);
+  });
+
+  test.each([flags, "--clusters 7 --machines 100 --regions a:0.7,b:0.3@eu-west-1 --provider eks", "--machines 3000"])(
+    "reads back as the same plan: %s",
+    async (given) => {
+      const texts = {"fleet.json": await commandOutput(`plan --format scenario ${given}`)};
+      expect(await commandOutput("plan --format scenario --scenario fleet.json", texts)).toBe(texts["fleet.json"]);
+      expect(await commandOutput("plan --format bom --scenario fleet.json", texts)).toBe(
+        await commandOutput(`plan --format bom ${given}`)
+      );
+    }
+  );
+});
+
+describe("prices in the plan's currency", () => {
+  const planBom = (flags: string) => commandOutput(`plan --format bom --clusters 300 ${flags}`);
+
+  test.each([
+    ["--hosts new --server 32x512:7.68TB@12000EUR", "--hosts new --server 32x512:7.68TB@15000"],
+    ["--vm-sizes s=4x16@100eur,m=8x32@230USD", "--vm-sizes s=4x16@125,m=8x32@230"]
+  ])("%s costs the same as %s at 0.80 EUR", async (local, usd) => {
+    expect(await planBom(`--currency EUR:0.8 ${local}`)).toBe(await planBom(`--currency EUR:0.8 ${usd}`));
+  });
+
+  test.each([
+    ["--server 32x512:7.68TB@14500EUR", /--server has the price "14500EUR", so the plan's currency must be EUR/],
+    ["--currency GBP:0.8 --vm-sizes 4x16@100EUR", /--vm-sizes has the price "100EUR"/],
+    ["--currency EUR:0.8 --server 32x512:7.68TB@9000000EUR", /--server must give a price from 0 to/],
+    ["--currency EUR:0.8 --server 32y512@100EUR", /got "32y512@100EUR"/]
+  ])("rejects %s", async (flags, message) => {
+    await expect(planBom(flags)).rejects.toThrow(message);
+  });
+});
