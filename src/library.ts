@@ -21,7 +21,7 @@ import type {PreparedScenario} from "./lib/model/plan/prepare.js";
 import {findUnusableHardwareChoice} from "./lib/model/plan/unusable-hardware.js";
 import {findUnknownQuotaName} from "./lib/notices/open-quotas.js";
 import type {BomRow, DesignRow, ForecastRow, SweepRow} from "./lib/outputs/notebook-rows.js";
-import {buildPlanFile, formatPlanJson, type PlanFile} from "./lib/outputs/plan.js";
+import {buildPlanFile, formatPlanJson, type PlanFile} from "./lib/outputs/released/plan-file.js";
 import {
   listBomRows,
   listDesignRows,

@@ -6,7 +6,7 @@ import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-def
 import {formatScenarioQuery, parseScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
 import {resolvePriceBookId} from "../../src/lib/inputs/scenario/scenario.js";
 import {plan} from "../../src/lib/model/plan/plan.js";
-import {formatDetailedBomCsv} from "../../src/lib/outputs/plan.js";
+import {formatDetailedBomCsv} from "../../src/lib/outputs/released/plan-file.js";
 import {catalog, pricedCatalog} from "../support/library.js";
 import {schemaProblems} from "../support/plan-schema.js";
 import {formatVectorPlan, vectors, withoutVersion} from "../support/vectors.js";
@@ -22,7 +22,8 @@ const scenarios = [
   "?clusters=400&machines=800&layout=regional&regions=a:0.7,b:0.3&edition=pro&priceBook=aws&commitment=1yr"
 ];
 
-const toNumber = (text = "") => Number(text.replace(/[^\d.]/g, ""));
+/** Reads the first number in a cell, without the difference from the baseline that may follow it. */
+const toNumber = (text = "") => Number(/[\d,.]+/.exec(text)?.[0].replaceAll(",", "") ?? 0);
 
 /** Returns the CSV that `headroom plan --format csv` writes for a query. */
 async function formatDetailedBom(query: string): Promise<string> {
