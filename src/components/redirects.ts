@@ -16,6 +16,8 @@ export function formatSectionUrl(section: string, root: string): string {
 /** Redirects the browser if the section in the current URL has moved. */
 export function redirectIfSectionMoved(): void {
   const page = findPageByUrl(location.pathname).path.replace("pages/", "");
+  // An added page is not in the list of pages, and none of its sections has moved.
+  if (!page && /\/pages\/[^/]+$/.test(location.pathname) && !location.pathname.endsWith("/index.html")) return;
   const requested = page + readAnchor();
   const current = resolveMovedSection(requested);
   if (current === requested) return;

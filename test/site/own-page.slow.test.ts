@@ -61,7 +61,7 @@ describe("pages added to a fresh clone", () => {
   });
 
   test("a page with a helper module and no heading shows the Overview's BOM, and can be searched for", async () => {
-    const {page, problems} = await open("pages/parts.html?clusters=400&hosts=new&to=2000");
+    const {page, problems} = await open("pages/parts.html?clusters=400&hosts=new&growthPercent=100");
     await enter(page, "Workload clusters", "500");
     await page.waitForURL(/clusters=500/);
     await page.locator(".table.layouts").waitFor();
