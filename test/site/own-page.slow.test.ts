@@ -61,9 +61,9 @@ describe("pages added to a fresh clone", () => {
   });
 
   test("a page with a helper module and no heading shows the Overview's BOM, and can be searched for", async () => {
-    const {page, problems} = await open("pages/parts.html?clusters=400&hosts=new&growthPercent=100");
-    await enter(page, "Workload clusters", "500");
-    await page.waitForURL(/clusters=500/);
+    const {page, problems} = await open("pages/parts.html?clusters=1700&hosts=new&growthPercent=100");
+    await enter(page, "Workload clusters", "1800");
+    await page.waitForURL(/clusters=1800/);
     await page.locator(".table.layouts").waitFor();
     await waitForCurrentResults(page);
 
@@ -71,7 +71,7 @@ describe("pages added to a fresh clone", () => {
     expect(await page.locator(".bom").textContent()).toContain("for growth");
     const upfront = await page.locator("#upfront").textContent();
     expect(await page.locator(".bom tfoot").textContent()).toContain(upfront);
-    expect(await page.locator(".architecture").textContent()).toContain("500 clusters");
+    expect(await page.locator(".architecture").textContent()).toContain("1,800 clusters");
     expect(await page.locator("#racks").textContent()).toBe("2");
     const tops = await page
       .locator(".grid > .card")
