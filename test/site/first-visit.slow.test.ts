@@ -3,6 +3,7 @@
 import {csvParse} from "d3-dsv";
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
+import {listOwnPages} from "../../src/data/own-pages.js";
 import {enter, exportBom, goTo, phoneViewport, readHeadline, resize, settingsInAddress, visit} from "./browser.js";
 import {findClippedElements} from "./clipped-elements.js";
 import {waitForCurrentResults} from "./rendering.js";
@@ -25,12 +26,23 @@ describe("the navigation", () => {
     const {page} = await visit("pages/targets?clusters=45");
     const links = page.locator(".site .pages").getByRole("link");
     const more = page.locator(".site .more summary");
-    const main = ["Overview", "BOM", "IOPS and network", "Layouts", "Cost", "Orders", "Scale map"];
+    const listAdded = (menu: string) => listOwnPages().flatMap((added) => (added.menu === menu ? added.title : []));
+    const main = [
+      "Overview",
+      "BOM",
+      "IOPS and network",
+      "Layouts",
+      "Cost",
+      "Orders",
+      "Scale map",
+      ...listAdded("main")
+    ];
     expect(await links.allTextContents()).toEqual(main);
     expect(await page.locator(".site [aria-current]").allTextContents()).toEqual(["IOPS and network"]);
 
     await more.press("Enter");
-    const others = ["Limits", "Workload cluster", "Deploy", "Health check", "Sources"];
+    const others = ["Limits", "Workload cluster", "Deploy", "Health check", "Sources", ...listAdded("more")];
+    expect(others).toContain("Notebook");
     expect(await links.allTextContents()).toEqual([...main, ...others]);
     await resize(page, phoneViewport);
     expect(await findClippedElements(page)).toEqual([]);
