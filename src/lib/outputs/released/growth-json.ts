@@ -28,7 +28,7 @@ const growthFields = [
   "step"
 ] as const;
 
-const changeFields = ["month", "date", "orderBy", "late", "from", "to"] as const;
+const deadlineFields = ["month", "date", "orderBy", "late"] as const;
 
 export function buildForecastJson(forecast: GrowthForecast, catalog: Catalog): object {
   const {growth, months, limits, tiers, scaleOuts, firstScaleOut, payments, warnings, notices} = forecast;
@@ -47,11 +47,13 @@ export function buildForecastJson(forecast: GrowthForecast, catalog: Catalog): o
       tight: limit.tight ?? null,
       over: limit.over ?? null
     })),
-    tiers: tiers.map((change) => addPurchaseNumber(pickFields(change, changeFields), forecast)),
+    tiers: tiers.map((change) => addPurchaseNumber(pickFields(change, [...deadlineFields, "from", "to"]), forecast)),
     managementClusters: scaleOuts.map((change) =>
-      addPurchaseNumber(pickFields(change, [...changeFields, "region", "clusters"]), forecast)
+      addPurchaseNumber(pickFields(change, [...deadlineFields, "region", "from", "to", "clusters"]), forecast)
     ),
-    moreManagementClusters: firstScaleOut ? pickFields(firstScaleOut, [...changeFields, "limits", "size"]) : null,
+    moreManagementClusters: firstScaleOut
+      ? pickFields(firstScaleOut, [...deadlineFields, "from", "to", "limits", "size"])
+      : null,
     purchases: listReleasedPurchases(forecast),
     payments: payments.map((period) => ({
       ...pickFields(period, ["from", "to", "months"]),

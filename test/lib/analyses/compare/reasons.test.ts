@@ -34,6 +34,12 @@ describe("the reason for the management cluster count", () => {
     expect(explain(growing, {machines: 18_000})[0]).toContain("21,600 Machine objects after growth to 720 clusters");
   });
 
+  test("says when the regions need more than the fleet as a whole would", () => {
+    // 39,000 machines would fit on two, but Frankfurt's 27,300 need two of their own.
+    const [reason] = explain(twoRegions, {machines: 39_000});
+    expect(reason).toMatch(/^1 more .* 27,300 Machine objects, .* is 20,000, with each region counted separately$/);
+  });
+
   test("counts the clusters that a new region takes", () => {
     const regions = [...createEqualRegions(2), {name: "Warsaw", share: 0}].map(({name}) => ({name, share: 1 / 3}));
     const [reason] = explain({...twoRegions, regions: createEqualRegions(2)}, {regions});
@@ -75,6 +81,16 @@ test("the reason for more servers is what the baseline's servers lack", () => {
   const reasons = explain({...withThanos, hosts: "new"}, {clusters: 900, machines: 18_000}).join("\n");
   const [, needed = "", usable = ""] = /need ([\d,]+) .* have ([\d,]+) usable/.exec(reasons.replaceAll(",", "")) ?? [];
   expect(Number(needed)).toBeGreaterThan(Number(usable));
+});
+
+test("the reason for more servers names every region that lacks them", () => {
+  const regions = ["Frankfurt", "Madrid"].map((name) => ({name, share: 0.5}));
+  const reasons = explain({...twoRegions, regions, hosts: "new"}, {clusters: 1_800, machines: 36_000}).join();
+  expect(reasons).toMatch(/the nodes in Frankfurt and Madrid need .* servers there have/);
+});
+
+test("pools that come with an added management cluster get no reason of their own", () => {
+  expect(explain(withThanos, {clusters: 1_200, machines: 24_000}).join()).not.toContain("Observability");
 });
 
 test.each<[string, ScenarioInput, ScenarioInput]>([

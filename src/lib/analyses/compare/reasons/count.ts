@@ -1,6 +1,6 @@
 // Explains a change in the number of management clusters.
 
-import {greatest, max, maxIndex, sum} from "d3-array";
+import {greatest, groups, max, maxIndex, sum} from "d3-array";
 import {formatCount, formatList, formatNumber} from "../../../common/text/format.js";
 import {getModelParameterRow} from "../../../inputs/catalog/lookup.js";
 import type {FieldKey} from "../../../inputs/scenario/fields.js";
@@ -64,9 +64,27 @@ function describeLimit({plans}: WhatIf): string {
 
   const count = fewer.management.clusters;
   const load = limit.load + describeConditions(squeezed, more);
+  const rounding = describeRounding(limit, squeezed, more);
+  if (rounding === undefined) return "";
+
   const subject = count === 1 ? "a single one" : `with ${count}, the busiest`;
-  if (direction > 0) return `${subject} would have ${load}, and ${limit.name} is ${limit.maximum}`;
-  return `in the baseline, ${subject} would have had ${load}, and ${limit.name} was ${limit.maximum}`;
+  if (direction > 0) return `${subject} would have ${load}, and ${limit.name} is ${limit.maximum}${rounding}`;
+  return `in the baseline, ${subject} would have had ${load}, and ${limit.name} was ${limit.maximum}${rounding}`;
+}
+
+/**
+ * Accounts for a count that is higher than the fleet's load divided by the limit. Returns "" if it is not, and
+ * `undefined` if the regions do not explain the difference.
+ */
+function describeRounding({ratio}: Excess, {demand}: Plan, {management}: Plan): string | undefined {
+  if (demand.afterFailover) return "";
+
+  const capacity = (max(demand.managementClusters, ({clusters}) => clusters) ?? 0) / ratio;
+  const loads = groups(management.regions, ({managedFrom}) => managedFrom).map(
+    ([, regions]) => sum(regions, ({workloadClusters}) => workloadClusters) / capacity
+  );
+  if (management.clusters <= Math.ceil(sum(loads))) return "";
+  return management.clusters === sum(loads, Math.ceil) ? ", with each region counted separately" : undefined;
 }
 
 /** Explains the management clusters that a new requirement to survive a failure adds, if no limit does. */
@@ -102,6 +120,8 @@ interface Excess {
   readonly load: string;
   readonly name: string;
   readonly maximum: string;
+  /** The load as a multiple of the maximum. */
+  readonly ratio: number;
 }
 
 function findUntestedSize(planned: Plan): Excess | undefined {
@@ -111,7 +131,12 @@ function findUntestedSize(planned: Plan): Excess | undefined {
   const load = Math.ceil(max(afterFailover ?? managementClusters, ({clusters}) => clusters) ?? 0);
   const tested = getModelParameterRow(getPlanOrigin(planned).catalog, "hub-clusters").value;
   if (load <= tested) return undefined;
-  return {load: formatCount(load, "workload clusters"), name: "the most tested", maximum: formatNumber(tested)};
+  return {
+    load: formatCount(load, "workload clusters"),
+    name: "the most tested",
+    maximum: formatNumber(tested),
+    ratio: load / tested
+  };
 }
 
 /** Returns the most exceeded limit that more management clusters relieve. */
@@ -126,7 +151,8 @@ function findExceededLimit({evaluation: {usableShares, untunableLimits, violatio
   return {
     load: `${format(limit.demand)} ${limit.noun.replace(" per management cluster", "")}`,
     name: limit.usable < limit.capacity ? "the limit with headroom" : "the limit",
-    maximum: format(limit.usable)
+    maximum: format(limit.usable),
+    ratio: limit.demand / limit.usable
   };
 }
 

@@ -44,7 +44,7 @@ const poolSettings: readonly FieldKey[] = [
 const resources = [
   {id: "vcpu", name: "CPU", total: "vcpu"},
   {id: "memoryGiB", name: "memory", total: "memoryGiB"},
-  {id: "pods", name: "room for pods", total: "vms"},
+  {id: "pods", name: "pod capacity", total: "vms"},
   {id: "storageGB", name: "disk", total: "diskGiB"}
 ] as const;
 
@@ -68,7 +68,8 @@ export function explainPools(tier: BomTier, totals: Pair<BomTotals>, whatIf: Wha
 
   const [before, after] = mapPair(whatIf.plans, listSizedClusters);
   const [oldPlaces, places] = mapPair([before, after], (all) => all.map(({sized}) => sized.fleetShare.region).join());
-  if (oldPlaces !== places) return explainFleetSeries(tier, totals, whatIf);
+  // Added management clusters bring their own pools, and have their own reason.
+  if (oldPlaces !== places) return undefined;
 
   // The management clusters pair up by position.
   const changes = before.flatMap((old, index) => findPoolChange(tier, [old, after[index] ?? old]) ?? []);
@@ -187,31 +188,10 @@ function describeLoad(
     whatIf.plans.some(isSizedForGrowth) && "growth",
     hadReserve && hasReserve && "a failover"
   ].flatMap((condition) => condition || []);
-  const when = conditions.length ? `after ${formatList(conditions)}, ` : "";
+  const when = conditions.length ? `allowing for ${formatList(conditions)}, ` : "";
   const reserve =
     hadReserve === hasReserve ? "" : `, ${hasReserve ? "to take" : "without taking"} over from one that fails`;
   const isOnly = whatIf.plans[1].management.clusters === 1;
   const subject = place ? `a management cluster in ${place}` : `${isOnly ? "the" : "each"} management cluster`;
   return `${when}${subject} goes ${formatList(loads)}${reserve}`;
 }
-
-/**
- * Explains the observability tier of plans whose management clusters do not pair up. Each brings its own overhead, so
- * the series are named only if they account for most of the change.
- */
-function explainFleetSeries(tier: BomTier, totals: Pair<BomTotals>, whatIf: WhatIf): Finding | undefined {
-  const {plans} = whatIf;
-  if (tier.id !== "observability" || !changesOnly(whatIf, fleetSizeSettings, seriesSettings)) return undefined;
-
-  const memory = mapPair(totals, ({memoryGiB}) => memoryGiB);
-  const direction = memory[1] > memory[0] ? 1 : -1;
-  const series = mapPair(plans, ({demand}) => sum(demand.managementClusters, (load) => load.series.likely));
-  const explained = Math.log(series[1] / series[0]) / Math.log(memory[1] / memory[0]);
-  const [load] = describeMetricsLoad(series, direction, whatIf);
-  if (!hasMoved(memory, direction) || !load || explained < MIN_EXPLAINED_SHARE) return undefined;
-
-  const when = plans.some(isSizedForGrowth) ? "after growth, " : "";
-  return {tier: tier.name, need: describeNeed(direction, [{name: "memory"}]), cause: `${when}the fleet goes ${load}`};
-}
-
-const MIN_EXPLAINED_SHARE = 0.7;

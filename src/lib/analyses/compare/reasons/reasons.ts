@@ -39,11 +39,14 @@ export function explainChanges(before: Plan, after: Plan): ChangeReason[] {
 
   return evaluateAsNumbers(() => {
     const tiers = listLargestChanges(bomTiers.map((tier) => ({tier, totals: sumTier(tier.id)})));
+    const findings = tiers.map(({tier, totals}) => explainTier(tier, totals, whatIf));
+    // A reason for a smaller change alone would suggest that it is the main one.
+    const firstGap = tiers.findIndex(({totals}, index) => !findings[index] && !isSwitched(totals));
     const reasons = [
       explainClusterCount(whatIf),
       explainRetention(sumTier("object-storage"), whatIf),
       explainServers(whatIf),
-      ...tiers.map(({tier, totals}) => explainTier(tier, totals, whatIf))
+      ...(firstGap < 0 ? findings : findings.slice(0, firstGap))
     ].filter((reason) => reason !== undefined);
 
     return groups(reasons, ({cause}) => cause)
@@ -81,9 +84,11 @@ function listLargestChanges(tiers: readonly TierChange[]): TierChange[] {
   return changed.slice(0, MAX_REASONS).filter((change) => weigh(change) >= MIN_SHARE_OF_LARGEST * largest);
 }
 
+/** The what-if already names a tier that is turned on or off. */
+const isSwitched = (totals: Pair<BomTotals>): boolean => totals.some(({vms, objectTB}) => !vms && !objectTB);
+
 function explainTier(tier: BomTier, totals: Pair<BomTotals>, whatIf: WhatIf): Finding | undefined {
-  // The what-if already names a tier that is turned on or off.
-  if (totals.some(({vms, objectTB}) => !vms && !objectTB)) return undefined;
+  if (isSwitched(totals)) return undefined;
   if (tier.scope === "cluster") return explainPools(tier, totals, whatIf);
   return tier.id === "thanos" || tier.id === "object-storage" ? explainMetrics(tier, totals, whatIf) : undefined;
 }

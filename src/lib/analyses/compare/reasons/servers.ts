@@ -1,7 +1,7 @@
 // Explains a change in the new servers, by placing each plan's nodes on the other plan's servers.
 
-import {greatest} from "d3-array";
-import {formatCount, formatNumber} from "../../../common/text/format.js";
+import {greatest, sum} from "d3-array";
+import {formatCount, formatList, formatNumber} from "../../../common/text/format.js";
 import {listShortages} from "../../../model/plan/periods.js";
 import {getPurchasedServerCount, getServerModel, type Plan} from "../../../model/plan/plan.js";
 import {type ChangeReason, mapPair, type WhatIf} from "./what-if.js";
@@ -45,7 +45,7 @@ export function explainServers({plans, changed}: WhatIf): ChangeReason | undefin
         ? formatCount(Math.abs(count - oldCount), `${outgrown ? "more" : "fewer"} servers`)
         : `${outgrown ? "More" : "Less"} server capacity (${count} × ${size}, instead of ${oldCount} × ${oldSize})`,
     cause: outgrown
-      ? `the nodes${place} need ${used} ${unit}, and the baseline's servers have ${capacity} usable`
+      ? `the nodes${place} need ${used} ${unit}, and the baseline's servers${place && " there"} have ${capacity} usable`
       : `the nodes${place} now fit in ${capacity} ${unit}, and the baseline's needed ${used}`
   };
 }
@@ -66,6 +66,12 @@ function findShortage(load: Plan, {design: {hosts}}: Plan) {
   const worst = greatest(shortages, ({used, capacity}) => used / capacity);
   if (!worst) return undefined;
 
-  const [used, capacity] = [Math.ceil(worst.used), Math.floor(worst.capacity)].map((amount) => formatNumber(amount));
-  return {place: hosts.length > 1 ? ` in ${worst.region}` : "", used, capacity, unit: worst.unit};
+  // Every region that lacks the same resource adds servers.
+  const lacking = shortages.filter(({unit}) => unit === worst.unit);
+  return {
+    place: hosts.length > 1 ? ` in ${formatList(lacking.map(({region}) => region))}` : "",
+    used: formatNumber(Math.ceil(sum(lacking, ({used}) => used))),
+    capacity: formatNumber(Math.floor(sum(lacking, ({capacity}) => capacity))),
+    unit: worst.unit
+  };
 }
