@@ -26,6 +26,7 @@ const invalidValues: Readonly<Record<string, readonly unknown[]>> = {
     11,
     0,
     2.5,
+    -1,
     null,
     {},
     [{}],

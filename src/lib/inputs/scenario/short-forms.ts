@@ -48,7 +48,7 @@ export function expandManagedService(settings: Settings): Settings {
 function expandValue(key: FieldKey, value: unknown): unknown {
   const toStored = (text: string) => toLegacyFlagValue(toFlagName(key), text);
   if (typeof value === "string") return toStored(value);
-  if (key === "regions" && typeof value === "number") return String(value);
+  if (key === "regions" && Number.isInteger(value) && Number(value) >= 0) return String(value);
   if (key === "regions" && Array.isArray(value))
     return value.map((region) => (typeof region === "string" ? {name: region} : region));
   if (scenarioFields[key].type !== "amounts" || !isObject(value)) return value;
