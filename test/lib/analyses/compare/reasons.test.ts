@@ -57,6 +57,13 @@ describe("the reason for a tier", () => {
     expect(reasons).not.toContain("series");
   });
 
+  test("blames the series only if the added management cluster is not the cause", () => {
+    const doubled = {machines: 24_000};
+    expect(explain(withThanos, doubled).join()).toMatch(/Observability needs more memory.*active series/);
+    // Without Thanos, each management cluster has the smallest pool.
+    expect(explain({...withThanos, centraliseMetrics: false}, doubled).join()).not.toContain("series");
+  });
+
   test("names the zone that must be survived", () => {
     expect(explain({...steady, clusters: 1_200}, {survive: "zone"}).join()).toContain("with a zone down");
   });

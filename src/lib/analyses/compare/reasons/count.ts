@@ -7,8 +7,8 @@ import type {FieldKey} from "../../../inputs/scenario/fields.js";
 import {includesStandby} from "../../../model/placement/placement.js";
 import {getTodaysPlan, isSizedForGrowth} from "../../../model/plan/bom-plan.js";
 import {weighsFailoverReserve} from "../../../model/plan/failover-count.js";
-import {findHubCounts, getPlacement, getPlanOrigin, type Plan, plan} from "../../../model/plan/plan.js";
-import {type ChangeReason, changesOnly, fromSmaller, mapPair, type WhatIf} from "./what-if.js";
+import {findHubCounts, getPlanOrigin, type Plan} from "../../../model/plan/plan.js";
+import {type ChangeReason, changesOnly, fromSmaller, mapPair, planOnClustersOf, type WhatIf} from "./what-if.js";
 
 /** The settings with which the user sets the count or divides the fleet. They are their own reason. */
 const layoutSettings: readonly FieldKey[] = [
@@ -58,7 +58,7 @@ function describeLimit({plans}: WhatIf): string {
   // A standby manages nothing, so it relieves no limit.
   if (includesStandby(fewer.management) !== includesStandby(more.management)) return "";
 
-  const squeezed = plan(more.scenario, getPlanOrigin(more).catalog, {placement: getPlacement(fewer), isUnpriced: true});
+  const squeezed = planOnClustersOf(fewer, more);
   const limit = findExceededLimit(squeezed) ?? findUntestedSize(squeezed);
   if (!limit) return "";
 

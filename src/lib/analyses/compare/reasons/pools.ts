@@ -23,6 +23,7 @@ import {
   hasMoved,
   mapPair,
   type Pair,
+  planOnClustersOf,
   retentionSettings,
   seriesSettings,
   type WhatIf
@@ -196,8 +197,8 @@ function describeLoad(
 }
 
 /**
- * Explains the observability tier of plans whose management clusters do not pair up. Each brings its own overhead, so
- * the series are named only if they account for most of the change.
+ * Explains the observability tier of plans whose management clusters do not pair up. Each brings its own nodes, so the
+ * series are named only if they cause most of the change even on the smaller count.
  */
 function explainFleetSeries(tier: BomTier, totals: Pair<BomTotals>, whatIf: WhatIf): Finding | undefined {
   const {plans} = whatIf;
@@ -206,12 +207,14 @@ function explainFleetSeries(tier: BomTier, totals: Pair<BomTotals>, whatIf: What
   const memory = mapPair(totals, ({memoryGiB}) => memoryGiB);
   const direction = memory[1] > memory[0] ? 1 : -1;
   const series = mapPair(plans, ({demand}) => sum(demand.managementClusters, (load) => load.series.likely));
-  const explained = Math.log(series[1] / series[0]) / Math.log(memory[1] / memory[0]);
   const [load] = describeMetricsLoad(series, direction, whatIf);
-  if (!hasMoved(memory, direction) || !load || explained < MIN_EXPLAINED_SHARE) return undefined;
+  if (!hasMoved(memory, direction) || !load) return undefined;
+
+  const sumMemory = ({bill}: Plan) => sum(bill, ({role, total}) => (role === tier.id ? total.memoryGiB.plan : 0));
+  const [smaller, larger] = fromSmaller(plans, direction);
+  const fromLoad = sumMemory(planOnClustersOf(smaller, larger)) - sumMemory(smaller);
+  if (fromLoad <= (sumMemory(larger) - sumMemory(smaller)) / 2) return undefined;
 
   const when = plans.some(isSizedForGrowth) ? "after growth, " : "";
   return {tier: tier.name, need: describeNeed(direction, [{name: "memory"}]), cause: `${when}the fleet goes ${load}`};
 }
-
-const MIN_EXPLAINED_SHARE = 0.7;

@@ -3,7 +3,7 @@
 import {formatNumber, formatToAboutThreeDigits} from "../../../common/text/format.js";
 import type {FieldKey} from "../../../inputs/scenario/fields.js";
 import {growthFields} from "../../../inputs/scenario/growth-fields.js";
-import type {Plan} from "../../../model/plan/plan.js";
+import {getPlacement, getPlanOrigin, type Plan, plan} from "../../../model/plan/plan.js";
 
 export type Pair<Item> = readonly [before: Item, after: Item];
 
@@ -34,6 +34,10 @@ export const mapPair = <Item, Result>([a, b]: Pair<Item>, read: (item: Item) => 
 /** Orders a pair from the smaller side of a change to the larger. */
 export const fromSmaller = <Item>([a, b]: Pair<Item>, direction: Direction): Pair<Item> =>
   direction > 0 ? [a, b] : [b, a];
+
+/** Plans the fleet of `load` on the management clusters of `host`, even if it needs more. */
+export const planOnClustersOf = (host: Plan, load: Plan): Plan =>
+  plan(load.scenario, getPlanOrigin(load).catalog, {placement: getPlacement(host), isUnpriced: true});
 
 /** A quantity that changes by less than this fraction explains nothing. */
 const MIN_CHANGE = 0.02;
