@@ -2,7 +2,7 @@
 
 import {max} from "d3-array";
 import {type CostParts, costParts} from "../analyses/designs/assessment/tco-parts.js";
-import {escapeXml} from "./architecture-svg.js";
+import {escapeHtml} from "../common/text/html.js";
 
 export const colors = {
   ink: "#1b1e23",
@@ -84,7 +84,7 @@ export function renderTcoTableSvg(slide: TcoTableSlide): string {
   const {markup, bottom: height} = combine(blocks, MARGIN);
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img"`,
-    ` font-family="Segoe UI, Helvetica, Arial, sans-serif"><title>${escapeXml(headline)}</title>`,
+    ` font-family="Segoe UI, Helvetica, Arial, sans-serif"><title>${escapeHtml(headline)}</title>`,
     `${drawBox(0, 0, width, height, "#ffffff")}${markup}</svg>\n`
   ].join("");
 }
@@ -123,7 +123,7 @@ export function drawTexts(texts: readonly Text[], {x, width, isNumeric}: Column,
   for (const {text, size = 16, color = colors.ink, isBold} of texts) {
     const length = Math.floor(width / (CHARACTER_WIDTH * size));
     for (const line of text.match(new RegExp(`\\S.{0,${length - 1}}(?= |$)|\\S{${length}}`, "gu")) ?? []) {
-      markup += `<text ${position} y="${bottom + size}" font-size="${size}" fill="${color}" font-weight="${isBold ? 700 : 400}">${escapeXml(line)}</text>`;
+      markup += `<text ${position} y="${bottom + size}" font-size="${size}" fill="${color}" font-weight="${isBold ? 700 : 400}">${escapeHtml(line)}</text>`;
       bottom += Math.round(LINE_SPACING * size);
     }
   }

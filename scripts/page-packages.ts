@@ -1,0 +1,62 @@
+// Provides the packages that added pages import, by writing them to Framework's cache. Framework would otherwise
+// download them. These copies are complete, unlike those in the site's bundle, and load only on pages that use them.
+
+import {mkdirSync, readFileSync, writeFileSync} from "node:fs";
+import {posix} from "node:path";
+import {build} from "rolldown";
+import {FRAMEWORK_CACHE} from "./framework.js";
+import {listPackages} from "./licenses.js";
+
+/** These back the implicit imports and `npm:` specifiers. Inputs requires isoformat, and `csv()` requires d3-dsv. */
+export const pagePackages = ["@observablehq/plot", "arquero", "d3", "d3-dsv", "htl", "isoformat"];
+
+const WORKBOOK_SOURCE = "src/components/workbook/index.ts";
+
+/** Every added page has this element, through which Framework hashes and preloads the module. */
+export const WORKBOOK_SCRIPT = '<script type="module" id="headroom-workbook" src="/bundle/page-workbook.js"></script>';
+
+/** Writes the packages and `headroom/workbook` to the cache, and returns the names of the bundled packages. */
+export async function cachePagePackages(): Promise<string[]> {
+  cacheWorkbookModule();
+  return listPackages((await Promise.all(pagePackages.map(cachePackage))).flat());
+}
+
+/** Bundles a package into one file, and returns the paths of its sources. */
+async function cachePackage(name: string): Promise<string[]> {
+  const d3 = `${posix.relative(getVersionedName(name), getVersionedName("d3"))}/_esm.js`;
+  const {output} = await build({
+    input: name,
+    external: name === "d3" ? [] : ["d3"],
+    checks: {pluginTimings: false},
+    write: false,
+    output: {paths: {d3}, minify: true, comments: false}
+  });
+  const [{code, moduleIds}] = output;
+
+  writeToCache(`_npm/${getVersionedName(name)}/_esm.js`, code);
+  // An import by name reads this copy. Framework's own would have Arquero's imports of Node.js modules.
+  writeToCache(`_node/${getVersionedName(name)}/index.js`, code.replaceAll(d3, d3.replace("_esm", "index")));
+  return moduleIds;
+}
+
+function getVersionedName(name: string, folder = `node_modules/${name}`): string {
+  return `${name}@${JSON.parse(readFileSync(`${folder}/package.json`, "utf8")).version}`;
+}
+
+function writeToCache(path: string, text: string): void {
+  mkdirSync(posix.dirname(`${FRAMEWORK_CACHE}/${path}`), {recursive: true});
+  writeFileSync(`${FRAMEWORK_CACHE}/${path}`, text);
+}
+
+/**
+ * Framework resolves `headroom/workbook` through the exports of package.json, and would bundle a second copy of the
+ * planner for it. The cached module forwards to the site's bundle instead, for pages and their helper modules alike.
+ */
+function cacheWorkbookModule(): void {
+  const exports = readFileSync(WORKBOOK_SOURCE, "utf8").matchAll(/^export (?:async )?function (\w+)/gm);
+  const names = Array.from(exports, ([, name]) => name).join(", ");
+  writeToCache(
+    `_node/${getVersionedName("headroom", ".")}/workbook.js`,
+    `export const {${names}} = await import(document.getElementById("headroom-workbook").src);\n`
+  );
+}
