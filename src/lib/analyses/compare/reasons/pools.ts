@@ -203,6 +203,8 @@ function describeLoad(
 function explainFleetSeries(tier: BomTier, totals: Pair<BomTotals>, whatIf: WhatIf): Finding | undefined {
   const {plans} = whatIf;
   if (tier.id !== "observability" || !changesOnly(whatIf, fleetSizeSettings, seriesSettings)) return undefined;
+  // Without the workload clusters' metrics, the pools are near their smallest size and follow the count.
+  if (!plans.some(({scenario}) => scenario.centraliseMetrics)) return undefined;
 
   const memory = mapPair(totals, ({memoryGiB}) => memoryGiB);
   const direction = memory[1] > memory[0] ? 1 : -1;
