@@ -23,7 +23,6 @@ import {
   hasMoved,
   mapPair,
   type Pair,
-  planOnClustersOf,
   retentionSettings,
   seriesSettings,
   type WhatIf
@@ -45,7 +44,7 @@ const poolSettings: readonly FieldKey[] = [
 const resources = [
   {id: "vcpu", name: "CPU", total: "vcpu"},
   {id: "memoryGiB", name: "memory", total: "memoryGiB"},
-  {id: "pods", name: "room for pods", total: "vms"},
+  {id: "pods", name: "pod capacity", total: "vms"},
   {id: "storageGB", name: "disk", total: "diskGiB"}
 ] as const;
 
@@ -69,7 +68,8 @@ export function explainPools(tier: BomTier, totals: Pair<BomTotals>, whatIf: Wha
 
   const [before, after] = mapPair(whatIf.plans, listSizedClusters);
   const [oldPlaces, places] = mapPair([before, after], (all) => all.map(({sized}) => sized.fleetShare.region).join());
-  if (oldPlaces !== places) return explainFleetSeries(tier, totals, whatIf);
+  // Added management clusters bring their own pools, and have their own reason.
+  if (oldPlaces !== places) return undefined;
 
   // The management clusters pair up by position.
   const changes = before.flatMap((old, index) => findPoolChange(tier, [old, after[index] ?? old]) ?? []);
@@ -188,35 +188,10 @@ function describeLoad(
     whatIf.plans.some(isSizedForGrowth) && "growth",
     hadReserve && hasReserve && "a failover"
   ].flatMap((condition) => condition || []);
-  const when = conditions.length ? `after ${formatList(conditions)}, ` : "";
+  const when = conditions.length ? `allowing for ${formatList(conditions)}, ` : "";
   const reserve =
     hadReserve === hasReserve ? "" : `, ${hasReserve ? "to take" : "without taking"} over from one that fails`;
   const isOnly = whatIf.plans[1].management.clusters === 1;
   const subject = place ? `a management cluster in ${place}` : `${isOnly ? "the" : "each"} management cluster`;
   return `${when}${subject} goes ${formatList(loads)}${reserve}`;
-}
-
-/**
- * Explains the observability tier of plans whose management clusters do not pair up. Each brings its own nodes, so the
- * series are named only if they cause most of the change even on the smaller count.
- */
-function explainFleetSeries(tier: BomTier, totals: Pair<BomTotals>, whatIf: WhatIf): Finding | undefined {
-  const {plans} = whatIf;
-  if (tier.id !== "observability" || !changesOnly(whatIf, fleetSizeSettings, seriesSettings)) return undefined;
-  // Without the workload clusters' metrics, the pools are near their smallest size and follow the count.
-  if (!plans.some(({scenario}) => scenario.centraliseMetrics)) return undefined;
-
-  const memory = mapPair(totals, ({memoryGiB}) => memoryGiB);
-  const direction = memory[1] > memory[0] ? 1 : -1;
-  const series = mapPair(plans, ({demand}) => sum(demand.managementClusters, (load) => load.series.likely));
-  const [load] = describeMetricsLoad(series, direction, whatIf);
-  if (!hasMoved(memory, direction) || !load) return undefined;
-
-  const sumMemory = ({bill}: Plan) => sum(bill, ({role, total}) => (role === tier.id ? total.memoryGiB.plan : 0));
-  const [smaller, larger] = fromSmaller(plans, direction);
-  const fromLoad = sumMemory(planOnClustersOf(smaller, larger)) - sumMemory(smaller);
-  if (fromLoad <= (sumMemory(larger) - sumMemory(smaller)) / 2) return undefined;
-
-  const when = plans.some(isSizedForGrowth) ? "after growth, " : "";
-  return {tier: tier.name, need: describeNeed(direction, [{name: "memory"}]), cause: `${when}the fleet goes ${load}`};
 }
