@@ -5,8 +5,10 @@ import {launchBrowser, serveSite} from "./browser.js";
 const TIMEOUT_MS = 120_000;
 
 /** Sections below the screen stay busy until they are scrolled into view. */
-const isScreenCurrent = `[...document.querySelectorAll("[aria-busy=true], observablehq-loading")]
-  .every((element) => !element.checkVisibility() || element.getBoundingClientRect().top >= innerHeight)`;
+const isScreenCurrent = () =>
+  [...document.querySelectorAll("[aria-busy=true], observablehq-loading")].every(
+    (element) => !element.checkVisibility() || element.getBoundingClientRect().top >= innerHeight
+  );
 
 const screenshots = [
   {path: "docs/home.png", address: ""},
