@@ -73,6 +73,7 @@ describe("pages added to a fresh clone", () => {
     expect(await page.locator(".bom tfoot").textContent()).toContain(upfront);
     expect(await page.locator(".architecture").textContent()).toContain("1,800 clusters");
     expect(await page.locator("#racks").textContent()).toBe("2");
+    expect(await page.locator("#named :is(rect, input[type=range])").count()).toBe(4);
     const tops = await page
       .locator(".grid > .card")
       .evaluateAll((all) => all.map((card) => card.getBoundingClientRect().top));
