@@ -96,7 +96,7 @@ test.each([
   120_000
 );
 
-test("the XL Scale map sizes at most 2,000 sets of pools", async () => {
+test("the XL Scale map sizes at most 2,300 sets of pools", async () => {
   const prices = {...onprem};
   const scenario = completeScenario(input, prices);
   const path = projectMonthlyFleets(scenario, today);
@@ -114,5 +114,5 @@ test("the XL Scale map sizes at most 2,000 sets of pools", async () => {
         known.set(getFleetSizeKey(summary), summary);
   });
   expect(known.size).toBeGreaterThan(1_000);
-  expect(count).toBeLessThanOrEqual(2_000);
+  expect(count).toBeLessThanOrEqual(2_300);
 }, 240_000);

@@ -11,7 +11,7 @@ import {type SeparatelySizedSubfleet, splitIntoSubfleets} from "../base/environm
 import type {SizedManagementCluster} from "../cluster/size-cluster.js";
 import {exceedsPrometheusPair, runsReceive} from "../demand/thanos-receive.js";
 import type {DesignConstraints} from "../design/design.js";
-import {evaluateCluster} from "../evaluation/evaluate-cluster.js";
+import {evaluateCluster, meetsLimitsWithAnyPools} from "../evaluation/evaluate-cluster.js";
 import {canAddManagementClusters, includesStandby, keepManagementClustersInPlace} from "../placement/placement.js";
 import {type SubfleetSizingResult, sizeWithPlacement} from "./cluster-count.js";
 import {findLargestFleet, hasBuiltClusters} from "./lookahead.js";
@@ -97,12 +97,11 @@ function outgrowsPair({sharedDemand, rows, clusterDemand, fleetShare, context}: 
   if (!canAddManagementClusters("limits", context)) return true;
 
   const {scaleOutAt} = context.scenario;
+  const usages = meetsLimitsWithAnyPools(clusterDemand) ? [] : evaluateCluster(rows(), clusterDemand).scaleOutUsages();
   const fullest = max([
     1,
     scaleOutAt === "none" ? 0 : toNumberFromOneSample(fleetShare.clusters) / scaleOutAt,
-    ...evaluateCluster(rows(), clusterDemand)
-      .scaleOutUsages()
-      .map(({usableShare}) => toNumberFromOneSample(usableShare))
+    ...usages.map(({usableShare}) => toNumberFromOneSample(usableShare))
   ]);
   return exceedsPrometheusPair(series / (fullest ?? 1), context);
 }
