@@ -31,8 +31,10 @@ test("a team's site opens on its plan and prices, resets to them, and keeps the 
   expect(await page.locator("img").count()).toBe(0);
 
   await enter(page, "Workload clusters", "430");
+  await page.getByRole("button", {name: "Pin as baseline"}).click();
   await chooseFromFileMenu(page, "Reset all settings");
   await page.waitForURL(/clusters=420.*ownBook=/);
+  await page.getByRole("button", {name: "Reset to baseline"}).waitFor({state: "hidden"});
   const link = await page.evaluate(() => location.href);
 
   await publish(600, `${book}\n`);

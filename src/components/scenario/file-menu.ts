@@ -56,10 +56,16 @@ export function createFileMenu(
     ...(lastLink ? [createButton("Restore last plan", restoreLast)] : []),
     createButton("Print or save as PDF", printCompletePage),
     createButton("Redo", () => store.redo()),
-    createButton("Reset all settings", () =>
-      openOtherPlan(store, readSitePlan(catalog) ?? newPlanSettings, "All settings were reset.")
-    )
+    createButton("Reset all settings", () => resetSettings(store))
   );
+}
+
+/** A team's plan is also the baseline, or it would look like a what-if. */
+function resetSettings(store: ScenarioStore): void {
+  const message = "All settings were reset.";
+  const sitePlan = readSitePlan(store.catalog);
+  if (sitePlan) store.replaceWithBaseline(sitePlan, sitePlan, message);
+  else openOtherPlan(store, newPlanSettings, message);
 }
 
 /** Extends a message if an earlier release saved the scenario. Costs are left out if the prices cannot be loaded. */

@@ -115,7 +115,11 @@ export function dimWhenStale<Marked extends Element>(element: Marked): Marked {
 /** Returns a button that downloads an array of rows, or an Arquero table, as CSV. */
 export function csvButton(rows: Iterable<object>, fileName = "headroom.csv"): HTMLElement {
   const build = () => {
-    const all = [...rows] as Record<string, CsvCell>[];
+    // Sums of decimals leave noise in the last digits, as in 296.57000000000005.
+    const trim = (cell: CsvCell) => (typeof cell === "number" ? Number(cell.toPrecision(15)) : cell);
+    const all = Array.from(rows, (row) =>
+      Object.fromEntries(Object.entries(row).map(([key, cell]) => [key, trim(cell)]))
+    );
     return {name: fileName, content: formatCsv([...new Set(all.flatMap(Object.keys))], all)};
   };
   return createDownloadButton("Download CSV", build, {name: `Download CSV: ${fileName}`});
