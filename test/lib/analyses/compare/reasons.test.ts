@@ -54,7 +54,18 @@ describe("the reason for the management cluster count", () => {
 
 describe("the reason for a tier", () => {
   test("names the region whose figures it gives", () => {
-    expect(explain(twoRegions, {survive: "region"}).join()).toContain("in Madrid goes from 180 to 600 clusters");
+    expect(explain(twoRegions, {survive: "region"}).join()).toMatch(/in Madrid.* goes from 180 to 600 clusters/);
+  });
+
+  test("does not blame one region for a change in several", () => {
+    const fleet: ScenarioInput = {...twoRegions, centraliseMetrics: true, observabilityNodes: "own"};
+    expect(explain(fleet, {scrapeSeconds: 10}).join()).toContain("the change is largest in Frankfurt, where");
+  });
+
+  test("says why the series fall without centralized metrics", () => {
+    expect(explain(withThanos, {centraliseMetrics: false}).join()).toContain(
+      "no longer ingests the workload clusters'"
+    );
   });
 
   test("blames a shorter scrape interval on samples, not on series", () => {

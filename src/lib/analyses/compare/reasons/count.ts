@@ -48,7 +48,7 @@ function describeNewRegions(whatIf: WhatIf): string {
   const moved = sum(getTodaysPlan(after).management.regions.filter(isNew), ({workloadClusters}) => workloadClusters);
   const names = formatList(added.map(({name}) => name));
   const verbs = added.length > 1 ? "get their own, and take" : "gets its own, and takes";
-  return `${names} ${verbs} ${formatNumber(moved)} of today's workload clusters from the other regions`;
+  return `${names} ${verbs} ${formatNumber(moved)} of today's workload clusters`;
 }
 
 /** Puts the fleet of the plan with more management clusters on those of the other plan, and names the limit it exceeds. */

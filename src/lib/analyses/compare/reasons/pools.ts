@@ -81,11 +81,17 @@ export function explainPools(tier: BomTier, totals: Pair<BomTotals>, whatIf: Wha
   if (!largest || changes.some(({direction, shortages}) => direction !== largest.direction || !shortages.length))
     return undefined;
 
-  const {direction, clusters} = largest;
+  const {direction} = largest;
   const lacking = largest.shortages.filter(({total}) => direction * (totals[1][total] - totals[0][total]) > 0);
   const isUneven = [before, after].some((all) => new Set(all.map(({sized}) => countLoad(sized).join())).size > 1);
-  const place = isUneven && clusters[1].sized.fleetShare.region;
-  const cause = lacking.length > 0 && describeCause(tier, {...largest, shortages: lacking}, place, whatIf);
+  const getRegion = (change: PoolChange) => change.clusters[1].sized.fleetShare.region;
+  const region = getRegion(largest);
+  const subject = !isUneven
+    ? `${after.length === 1 ? "the" : "each"} management cluster`
+    : changes.every((change) => getRegion(change) === region)
+      ? `a management cluster in ${region}`
+      : `the change is largest in ${region}, where a management cluster`;
+  const cause = lacking.length > 0 && describeCause(tier, {...largest, shortages: lacking}, subject, whatIf);
   if (!cause) return undefined;
 
   const swapsVms = direction * (totals[1].vms - totals[0].vms) < 0;
@@ -131,7 +137,7 @@ function countLoad({clusterDemand}: SizedManagementCluster): [clusters: number, 
 }
 
 /** Names everything that moved with the pool, so that nothing is blamed alone. */
-function describeCause(tier: BomTier, change: PoolChange, place: string | false, whatIf: WhatIf): string {
+function describeCause(tier: BomTier, change: PoolChange, subject: string, whatIf: WhatIf): string {
   const {clusters, direction} = change;
   const homes = mapPair(clusters, ({pools, sized}) => assignWorkloadsToPools(pools, sized.context));
   const [fewer, more] = fromSmaller(homes, direction);
@@ -150,7 +156,7 @@ function describeCause(tier: BomTier, change: PoolChange, place: string | false,
     pods.length > 0 && `these nodes ${direction > 0 ? "now" : "no longer"} run ${formatList(pods)}`,
     direction * (hasZones - hadZones) > 0 &&
       `the nodes ${direction > 0 ? "must" : "no longer have to"} carry the whole load with a zone down, not just one node`,
-    describeLoad(tier, change, homes[1].monitoring === tier.id && homes[0].monitoring === tier.id, place, whatIf)
+    describeLoad(tier, change, homes[1].monitoring === tier.id && homes[0].monitoring === tier.id, subject, whatIf)
   ];
   return causes.filter(Boolean).join(", and ");
 }
@@ -159,7 +165,7 @@ function describeLoad(
   tier: BomTier,
   {clusters, direction, shortages}: PoolChange,
   runsMonitoring: boolean,
-  place: string | false,
+  subject: string,
   whatIf: WhatIf
 ): string {
   const sized = mapPair(clusters, (cluster) => cluster.sized);
@@ -191,7 +197,10 @@ function describeLoad(
   const when = conditions.length ? `allowing for ${formatList(conditions)}, ` : "";
   const reserve =
     hadReserve === hasReserve ? "" : `, ${hasReserve ? "to take" : "without taking"} over from one that fails`;
-  const isOnly = whatIf.plans[1].management.clusters === 1;
-  const subject = place ? `a management cluster in ${place}` : `${isOnly ? "the" : "each"} management cluster`;
-  return `${when}${subject} goes ${formatList(loads)}${reserve}`;
+  const isCentral = whatIf.plans[1].scenario.centraliseMetrics;
+  const source =
+    hasMetrics && whatIf.changed.includes("centraliseMetrics")
+      ? `, because it ${isCentral ? "now" : "no longer"} ingests the workload clusters' metrics`
+      : "";
+  return `${when}${subject} goes ${formatList(loads)}${reserve}${source}`;
 }
