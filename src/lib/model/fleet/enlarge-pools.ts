@@ -181,9 +181,8 @@ function contradictsSettings(
   return differing.some((pool) => {
     const setting = settingByRole[pool.role as keyof typeof settingByRole];
     if (setting) return context.scenario[setting] !== "auto" || Boolean(pool.choice && automatic.includes(pool));
-    // A compact cluster gets workers when it outgrows its control plane nodes, but only the user takes them away.
-    const dropsWorkers = context.scenario.managementTopology !== "standard" && deployed.includes(pool);
-    return pool.role === "hosted-control-planes" || dropsWorkers;
+    // A compact cluster gets workers when it outgrows its control plane nodes, and keeps them once they are approved.
+    return pool.role === "hosted-control-planes";
   });
 }
 

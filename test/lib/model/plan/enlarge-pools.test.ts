@@ -1,7 +1,9 @@
 // Checks that a forecast enlarges a management cluster with as little new hardware as possible.
 
 import {expect, test} from "vitest";
+import {approvePlan} from "../../../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
+import {getOrder} from "../../../../src/lib/analyses/growth/orders/schedule.js";
 import {listClusters} from "../../../../src/lib/model/design/design.js";
 import {gcp, onprem} from "../../../support/priced.js";
 
@@ -39,4 +41,15 @@ test("a compact cluster keeps its nodes while they carry its load", () => {
   const nodes = periods.map(({plan}) => plan.provisioned?.lines.map(({item, count}) => `${count.plan} ${item}`).join());
   expect(nodes).toHaveLength(3);
   expect(new Set(nodes).size).toBe(1);
+});
+
+test("a compact cluster keeps the workers that were approved for its growth", () => {
+  const fleet = {clusters: 36, machines: 900, provider: "vsphere", managementTopology: "compact"} as const;
+  const input = {...fleet, mode: "linear", per: "quarter", clustersNumber: 12} as const;
+  const first = forecastGrowth(input, onprem, "2026-12-30");
+  const reopened = forecastGrowth({...input, ...approvePlan(first)}, onprem, "2026-12-30");
+
+  expect(first.current.bill.map(({role}) => role)).toEqual(["control-plane"]);
+  expect(reopened.current.bill.map(({role}) => role)).toEqual(["control-plane", "platform"]);
+  expect(getOrder(reopened, 0)).toEqual([]);
 });
