@@ -100,7 +100,8 @@ describe("a download right after a change", () => {
       .first()
       .evaluate((button: HTMLElement) => {
         const slider = document.querySelector("input[type=range]") as HTMLInputElement;
-        slider.valueAsNumber += 0.25 * (Number(slider.max) - Number(slider.min));
+        // A small step could leave the same four servers, and so the same cost.
+        slider.valueAsNumber = Number(slider.max);
         slider.dispatchEvent(new Event("input", {bubbles: true}));
         button.click();
       });

@@ -105,9 +105,11 @@ describe("capacity check of a running cluster's nodes", () => {
       .replaceAll(" 3100", " 800");
     const planned = plan(inferScenarioFromSnapshot(parseClusterSnapshot(snapshot), verify().queries, catalog), catalog);
     const {enough, room} = checkExistingNodeCapacity(planned, catalog);
-    // Three API servers use one core each. On each node, kubeadm requests 0.1 for etcd and 0.3 for
-    // the scheduler and controller manager.
-    expect(room.find(({id}) => id === "machines/control-plane")?.used).toBeCloseTo(3 * (1 + 0.1 + 0.3), 2);
+    // With one node down, two share the API servers' 4.5 cores. On each node, kubeadm requests 0.1 for etcd and 0.3 for
+    // the scheduler and controller manager, and the node agents use under 0.1.
+    const agents = Number(room.find(({id}) => id === "machines/control-plane")?.used) - (4.5 / 2 + 0.1 + 0.3);
+    expect(agents).toBeGreaterThan(0);
+    expect(agents).toBeLessThan(0.1);
     expect(enough).toBe(true);
     expect(room.filter(({used, capacity}) => used > capacity)).toEqual([]);
   });
