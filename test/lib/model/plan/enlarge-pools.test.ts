@@ -43,8 +43,8 @@ test("a compact cluster keeps its nodes while they carry its load", () => {
   expect(new Set(nodes).size).toBe(1);
 });
 
-test("a compact cluster keeps the workers that were approved for its growth", () => {
-  const fleet = {clusters: 36, machines: 900, provider: "vsphere", managementTopology: "compact"} as const;
+test("a cluster that needs no workers today keeps those that were approved for its growth", () => {
+  const fleet = {clusters: 36, machines: 900, provider: "vsphere", managementTopology: "single-node"} as const;
   const input = {...fleet, mode: "linear", per: "quarter", clustersNumber: 12} as const;
   const first = forecastGrowth(input, onprem, "2026-12-30");
   const reopened = forecastGrowth({...input, ...approvePlan(first)}, onprem, "2026-12-30");
