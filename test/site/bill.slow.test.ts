@@ -22,8 +22,8 @@ const scenarios = [
   "?clusters=400&machines=800&layout=regional&regions=a:0.7,b:0.3&edition=pro&priceBook=aws&commitment=1yr"
 ];
 
-/** Reads the first number in a cell, without the difference from the baseline that may follow it. */
-const toNumber = (text = "") => Number(/[\d,.]+/.exec(text)?.[0].replaceAll(",", "") ?? 0);
+/** Reads a cell's number, or 0 for a dash, without the difference from the baseline that may follow it. */
+const toNumber = (text = "") => Number(/^[^\d–]*([\d,.]+)/.exec(text)?.[1]?.replaceAll(",", "") ?? 0);
 
 /** Returns the CSV that `headroom plan --format csv` writes for a query. */
 async function formatDetailedBom(query: string): Promise<string> {
