@@ -60,7 +60,7 @@ describe("a section below the first screen", () => {
 describe("printing", () => {
   test.each([
     ["", ".layouts, .utilization, .risks", 3, (page: Page) => chooseFromFileMenu(page, "Print or save as PDF")],
-    ["pages/cost", "#books table", 2, (page: Page) => page.keyboard.press("Control+p")]
+    ["pages/cost", "#books table", 1, (page: Page) => page.keyboard.press("Control+p")]
   ])("waits for the sections of /%s that were never in view", async (path, selector, count, print) => {
     const {page, problems} = await visit(path + FLEET, laptop);
     await waitForCurrentResults(page);
