@@ -128,8 +128,8 @@ test.each(cases.map((draw, index) => [index, draw] as const))("scenario %d has o
 
   const byFigure: Readings = {};
   for (const [source, readings] of Object.entries(sources))
+    // Rows that cancel out can round to −0.
     for (const [figure, places] of Object.entries(readings))
-      // Rows that cancel out can round to −0.
       for (const [place, value] of Object.entries(places))
         byFigure[figure] = {...byFigure[figure], [`${source} ${place}`]: value === 0 ? 0 : value};
 
