@@ -126,9 +126,9 @@ test.each(cases.map((draw, index) => [index, draw] as const))("scenario %d has o
     ...(!drawn.input.approved && {flags: await readCli(toFlags(drawn.input), drawn)})
   };
 
+  // Rows that cancel out can round to −0, which is recorded as 0.
   const byFigure: Readings = {};
   for (const [source, readings] of Object.entries(sources))
-    // Rows that cancel out can round to −0.
     for (const [figure, places] of Object.entries(readings))
       for (const [place, value] of Object.entries(places))
         byFigure[figure] = {...byFigure[figure], [`${source} ${place}`]: value === 0 ? 0 : value};

@@ -119,8 +119,14 @@ async function serveCheckout(root: string): Promise<Site> {
   return {directory, address: await serveSite(directory), defaultsVersion: defaults.CURRENT_DEFAULTS_VERSION};
 }
 
-const formatLink = ({address, defaultsVersion}: Site, path: string, plan: ScenarioInput): string =>
-  address + path + formatScenarioQuery(plan, catalog).replace(/&v=\d+$/, `&v=${defaultsVersion}`);
+/** Earlier builds have no `sizedFor`, and show today's hardware. */
+const SIZED_FOR_VERSION = 14;
+
+function formatLink({address, defaultsVersion}: Site, path: string, plan: ScenarioInput): string {
+  const {sizedFor: _, ...earlier} = plan;
+  const query = formatScenarioQuery(defaultsVersion < SIZED_FOR_VERSION ? earlier : plan, catalog);
+  return address + path + query.replace(/&v=\d+$/, `&v=${defaultsVersion}`);
+}
 
 const wholePages = [
   {title: "Layouts", path: "pages/layouts", condition: "layouts", maxRatio: 0.3, maxDesigns: 400},
