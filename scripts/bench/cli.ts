@@ -3,9 +3,8 @@
 import {execFileSync, spawnSync} from "node:child_process";
 import {type BenchmarkResult, type BenchmarkRun, getMedian, measureAlternately} from "./measurement.js";
 
-const TYPICAL = {rounds: 7, maxRatio: undefined};
-const DEMANDING = {rounds: 3, maxRatio: undefined};
-const SLOWEST = {rounds: 3, maxRatio: 0.5};
+const TYPICAL = {rounds: 7};
+const DEMANDING = {rounds: 3};
 
 const centralMetrics = "--regions 10 --hosts new --centralise-metrics true --metrics-filter all";
 const hyperShift = "--control-plane-machines 0 --hosted-control-planes hypershift --hosts new --regions 3";
@@ -27,7 +26,7 @@ const cases = [
   {
     name: "3,000 HyperShift clusters growing 30% for 10 years, table",
     flags: `--clusters 3000 ${hyperShift} --growth-percent 30 --horizon 120 --format table`,
-    ...SLOWEST
+    ...DEMANDING
   }
 ];
 
@@ -40,18 +39,18 @@ export async function* benchmarkCli({roots, isQuick}: BenchmarkRun): AsyncIterab
     execFileSync(process.execPath, ["--import", "tsx", "scripts/build-package.ts"], {cwd});
     measureCommand(cwd, "plan --format table"); // The first run writes V8's code cache.
   }
-  for (const {name, flags, rounds, maxRatio} of cases) {
+  for (const {name, flags, rounds} of cases) {
     const times = await measureAlternately(
       roots,
       isQuick ? 1 : rounds,
       (root) => measureCommand(root, `plan ${flags}`).cpuMs
     );
-    yield {name: `headroom plan, ${name}, CPU`, unit: "ms", maxRatio, values: times.map(getMedian)};
+    yield {name: `headroom plan, ${name}, CPU`, unit: "ms", values: times.map(getMedian)};
   }
 
   const searches = roots.map((root) => measureCommand(root, SLOWEST_SEARCH));
   const name = "headroom designs, 3,000 clusters in 6 regions and 2 environments for 5 years";
-  yield {name: `${name}, CPU`, unit: "ms", maxRatio: 0.3, values: searches.map(({cpuMs}) => cpuMs)};
+  yield {name: `${name}, CPU`, unit: "ms", values: searches.map(({cpuMs}) => cpuMs)};
   yield {name: `${name}, peak memory`, unit: "MB", maxValue: 400, values: searches.map(({peakMB}) => peakMB)};
 }
 

@@ -44,7 +44,7 @@ const fleets: Readonly<Record<string, Fleet>> = {
   }
 };
 
-export const XL_FLEET = "1,800 clusters on Nutanix";
+const XL_FLEET = "1,800 clusters on Nutanix";
 
 /** Lists the fleets that a workload runs on. The search takes seconds, so it runs only on the XL fleet. */
 export const listFleetNames = (work: ModelRequest["work"]): string[] =>

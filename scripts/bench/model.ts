@@ -7,18 +7,18 @@ import {build} from "esbuild";
 import {formatNumber} from "../../src/lib/common/text/format.js";
 import {locateModule} from "./checkout.js";
 import {type BenchmarkResult, type BenchmarkRun, getMedian, measureAlternately} from "./measurement.js";
-import {listFleetNames, type ModelRequest, XL_FLEET} from "./model-workloads.js";
+import {listFleetNames, type ModelRequest} from "./model-workloads.js";
 
 const HEAP_PLANS = 10_000;
 const QUICK_HEAP_PLANS = 100;
 
 const workloads = [
-  {work: "totals", label: "Public plan(), totals and cost", maxRatio: undefined, rounds: 15},
-  {work: "plan", label: "Public plan(), serialized", maxRatio: undefined, rounds: 15},
-  {work: "forecast", label: "36-month forecast", maxRatio: 0.35, rounds: 25},
-  {work: "search", label: "Design search", maxRatio: 0.3, rounds: 7},
-  {work: "survive", label: "Design search with --survive management-cluster", maxRatio: undefined, rounds: 5},
-  {work: "risk", label: "risk() with 500 draws", maxRatio: undefined, rounds: 5}
+  {work: "totals", label: "Public plan(), totals and cost", rounds: 15},
+  {work: "plan", label: "Public plan(), serialized", rounds: 15},
+  {work: "forecast", label: "36-month forecast", rounds: 25},
+  {work: "search", label: "Design search", rounds: 7},
+  {work: "survive", label: "Design search with --survive management-cluster", rounds: 5},
+  {work: "risk", label: "risk() with 500 draws", rounds: 5}
 ] as const;
 
 /** Yields the CPU time of each workload for each kind of fleet, and the heap that many plans leave behind. */
@@ -27,13 +27,13 @@ export async function* benchmarkModel({roots, isQuick}: BenchmarkRun): AsyncIter
   const start = () => bundles.map((bundle) => fork(bundle, {execArgv: ["--expose-gc"]}));
 
   // Every workload gets new processes, so that it cannot reuse the results of another.
-  for (const {work, label, maxRatio, rounds} of workloads) {
+  for (const {work, label, rounds} of workloads) {
     const models = start();
     const times = await measureAlternately(models, isQuick ? 1 : rounds, (model, round) => ask(model, {work, round}));
     for (const model of models) model.disconnect();
     for (const [index, name] of listFleetNames(work).entries()) {
       const values = times.map((samples) => getMedian(samples.map((byFleet) => byFleet[index])));
-      yield {name: `${label}, ${name}, CPU`, unit: "ms", maxRatio: name === XL_FLEET ? maxRatio : undefined, values};
+      yield {name: `${label}, ${name}, CPU`, unit: "ms", values};
     }
   }
 

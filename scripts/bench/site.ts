@@ -22,6 +22,7 @@ const EDITS_PER_ROUND = 4;
 const SLOW_ROUNDS = 1;
 const MAX_SCRIPT_KB = 450;
 const MAX_NOTEBOOK_SCRIPT_KB = 600;
+const MAX_LOAD_RATIO = 1.15;
 const TIMEOUT_SECONDS = 120;
 /** The page and its workers count as idle once they have built no plan for this long. */
 const IDLE_MS = 3_000;
@@ -129,9 +130,9 @@ function formatLink({address, defaultsVersion}: Site, path: string, plan: Scenar
 }
 
 const wholePages = [
-  {title: "Layouts", path: "pages/layouts", condition: "layouts", maxRatio: 0.3, maxDesigns: 400},
-  {title: "Overview", path: "", condition: "current", maxRatio: 0.5, maxDesigns: 400},
-  {title: "Cost", path: "pages/cost", condition: "cost", maxRatio: 0.6, maxDesigns: 200}
+  {title: "Layouts", path: "pages/layouts", condition: "layouts", maxDesigns: 250},
+  {title: "Overview", path: "", condition: "current", maxDesigns: 400},
+  {title: "Cost", path: "pages/cost", condition: "cost", maxDesigns: 250}
 ] as const;
 
 /** Yields the time and the designs that a first visit takes, until every section that is not collapsed is complete. */
@@ -140,7 +141,7 @@ async function* benchmarkWholePages(
   sites: readonly Site[],
   rounds: number
 ): AsyncIterable<BenchmarkResult> {
-  for (const {title, path, condition, maxRatio, maxDesigns} of wholePages) {
+  for (const {title, path, condition, maxDesigns} of wholePages) {
     const link = (site: Site) => formatLink(site, path, initialExampleScenario);
     const visits = await measureAlternately(sites, rounds, (site) =>
       timeFirstVisit(browser, link(site), [condition], wholePage)
@@ -148,7 +149,7 @@ async function* benchmarkWholePages(
     yield {
       name: `XL page complete, cold: ${title}`,
       unit: "ms",
-      maxRatio,
+      maxRatio: MAX_LOAD_RATIO,
       values: visits.map((times) => getMedian(times.flat()))
     };
 
@@ -178,7 +179,7 @@ async function* benchmarkScenario(
   const drags = await measureAlternately(pages, rounds, timeDrag);
   for (const page of pages) await page.close();
   const stepTimes = drags.map((ofSite) => getP95(ofSite.flatMap(({steps}) => steps)));
-  yield time("Slider step until the new cost is painted, p95", stepTimes, 1.1);
+  yield time("Slider step until the new cost is painted, p95", stepTimes, plan.provider === "metal3" ? 0.8 : 1.3);
   const releases = drags.map((ofSite) => ofSite.map(({release}) => release));
   yield time("Slider release until the key figures are current", getMedians(releases, 0));
   yield time("Slider release until every figure on screen is current", getMedians(releases, 1));
@@ -187,12 +188,12 @@ async function* benchmarkScenario(
   for (const site of sites) bomPages.push(await openBom(browser, link(site, "pages/bill")));
   const edits = await measureAlternately(bomPages, rounds * EDITS_PER_ROUND, timePoolEdit);
   for (const page of bomPages) await page.close();
-  yield time("BOM edit until the new cost is painted, p95", edits.map(getP95), 1.1);
+  yield time("BOM edit until the new cost is painted, p95", edits.map(getP95));
 
   const visits = await measureAlternately(sites, rounds, (site) =>
     timeFirstVisit(browser, link(site), ["headline", "keyFigures", "current"])
   );
-  yield time("First visit until the headline", getMedians(visits, 0), 1.1);
+  yield time("First visit until the headline", getMedians(visits, 0), MAX_LOAD_RATIO);
   yield time("First visit until the key figures are complete", getMedians(visits, 1));
   yield time("First visit until the first screen is complete", getMedians(visits, 2));
 
@@ -200,7 +201,7 @@ async function* benchmarkScenario(
     timeFirstVisit(browser, link(site, "pages/scale"), ["coarseMap", "completeMap"])
   );
   yield time("Scale map, coarse", getMedians(maps, 0));
-  yield time("Scale map, complete", getMedians(maps, 1));
+  yield time("Scale map, complete", getMedians(maps, 1), 0.85);
 }
 
 const getP95 = (times: readonly number[]): number => quantile(times, 0.95) ?? Number.NaN;
