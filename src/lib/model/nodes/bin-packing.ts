@@ -25,19 +25,6 @@ export interface VmPackingResult extends HostCountLowerBound {
   readonly hosts: number;
   /** The number of extra hosts that fragmentation requires, beyond the minimum for the VMs' total load. */
   readonly gaps: number;
-  /** The VMs on each host and the capacity that is left. */
-  readonly bins: readonly HostBin<IdenticalVmGroup>[];
-}
-
-/**
- * Bin-packs VMs onto identical hosts, and returns the number of hosts and the placement. The result is deterministic.
- *
- * @throws Error if a VM does not fit on an empty host, which `findOversizedVmResource` detects in advance
- */
-export function packVmsOntoHosts(vms: readonly IdenticalVmGroup[], host: HostResourceAmounts): VmPackingResult {
-  const {needs, reason} = computeHostCountLowerBound(vms, host);
-  const {hosts, bins} = packFrom(Math.max(...Object.values(needs)), host, vms) ?? throwUnplaceable(vms);
-  return {hosts, needs, reason, gaps: hosts - needs[reason], bins};
 }
 
 function throwUnplaceable(vms: readonly IdenticalVmGroup[]): never {
@@ -54,7 +41,7 @@ interface PlaceableVms extends CoresAndMemory {
 }
 
 /** Adds 1% at a time to `minHosts` until the VMs fit. Returns `undefined` if no number of hosts is enough. */
-function packFrom<Vms extends PlaceableVms>(
+export function packFrom<Vms extends PlaceableVms>(
   minHosts: number,
   host: CoresAndMemory,
   vms: readonly Vms[]
@@ -173,12 +160,13 @@ const packFromCached = memoizeByValue(packFrom, MAX_RECENT_PACKINGS);
  * and estimates often have the same VMs.
  *
  * @param minHosts the fewest hosts to try
+ * @throws Error if a VM does not fit on an empty host, which `findOversizedVmResource` detects in advance
  */
 export function packVmsCached(
   vms: readonly IdenticalVmGroup[],
   host: HostResourceAmounts,
   minHosts = 0
-): Omit<VmPackingResult, "bins"> {
+): VmPackingResult {
   // Disks are pooled across hosts, so they affect the packing only through the host count that it starts from.
   const {needs, reason} = computeHostCountLowerBound(vms, host);
   const anonymous = vms.map(({count, group, perHost, cores, memoryGiB}) => ({

@@ -3,8 +3,12 @@ import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {assessDesign} from "../../../../src/lib/analyses/designs/assessment/assess.js";
 import {findRequirementMisses} from "../../../../src/lib/analyses/designs/assessment/requirements.js";
-import {applyChanges, createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
-import {listDesignSpace} from "../../../../src/lib/analyses/designs/candidates/space.js";
+import {applyChanges, createFleet, type Fleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
+import {
+  listPlacements,
+  listRequiredReserves,
+  listTopologies
+} from "../../../../src/lib/analyses/designs/candidates/space.js";
 import {qualifies, searchDesigns} from "../../../../src/lib/analyses/designs/search.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
@@ -13,6 +17,12 @@ import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-
 import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";
 import {realisticFleet} from "../../../sizing-properties/fleets.js";
 import {catalogs, onprem} from "../../../support/priced.js";
+
+/** Lists every candidate that can be recommended. The search skips the parts that cannot win. */
+function listDesignSpace(fleet: Fleet): ScenarioInput[] {
+  const placements = listPlacements(listRequiredReserves(fleet.scenario), fleet).flat();
+  return placements.flatMap((changes) => listTopologies(changes, fleet));
+}
 
 const TODAY = "2026-12-28";
 const bank = {clusters: 900, regions: createEqualRegions(2), survive: "management-cluster", rtoMinutes: 59} as const;

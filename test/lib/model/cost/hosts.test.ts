@@ -18,7 +18,8 @@ import type {PricingContext, TraceableCostLine} from "../../../../src/lib/model/
 import {
   type HostResourceAmounts,
   type IdenticalVmGroup,
-  packVmsOntoHosts
+  packFrom,
+  packVmsCached
 } from "../../../../src/lib/model/nodes/bin-packing.js";
 import {type Plan, plan, type TraceablePlan} from "../../../../src/lib/model/plan/plan.js";
 import {hostBook} from "../../../fixtures/host-book.js";
@@ -130,7 +131,8 @@ describe("host packing", () => {
   test("places every VM without exceeding any host's cores or memory", () => {
     fc.assert(
       fc.property(machines, (vms) => {
-        const {bins, hosts} = packVmsOntoHosts(vms, host);
+        const {hosts} = packVmsCached(vms, host);
+        const bins = packFrom(hosts, host, vms)?.bins ?? [];
         expect(sum(bins, (hostGroup) => hostGroup.hosts)).toBe(hosts);
         const countPlaced = (id: string) =>
           sum(
@@ -148,7 +150,7 @@ describe("host packing", () => {
   test("never puts two VMs of an anti-affinity group on the same host", () => {
     fc.assert(
       fc.property(machines, (vms) => {
-        for (const {machines} of packVmsOntoHosts(vms, host).bins) {
+        for (const {machines} of packFrom(packVmsCached(vms, host).hosts, host, vms)?.bins ?? expect.unreachable()) {
           const groups = machines.flatMap(({vm, perHost}) => (vm.group === null ? [] : Array(perHost).fill(vm.group)));
           expect(new Set(groups).size).toBe(groups.length);
         }
@@ -158,7 +160,7 @@ describe("host packing", () => {
 
   test("packs ten million identical VMs without timing out", () => {
     // Four VMs of 15 cores fill a host of 60.
-    const {hosts, gaps} = packVmsOntoHosts([machine({count: 10_000_000, cores: 15})], host);
+    const {hosts, gaps} = packVmsCached([machine({count: 10_000_000, cores: 15})], host);
     expect({hosts, gaps}).toEqual({hosts: 2_500_000, gaps: 0});
   });
 
@@ -174,7 +176,7 @@ describe("host packing", () => {
     );
     const outcome = (given: Partial<IdenticalVmGroup>[], cores: number) => {
       try {
-        return `${packVmsOntoHosts(given.map(machine), {...host, cores}).hosts} hosts`;
+        return `${packVmsCached(given.map(machine), {...host, cores}).hosts} hosts`;
       } catch (error) {
         return String(error);
       }
@@ -200,7 +202,7 @@ describe("host packing", () => {
   test("uses at least the theoretical minimum of hosts and at most about twice that", () => {
     fc.assert(
       fc.property(machines, (vms) => {
-        const {hosts, needs, gaps, reason} = packVmsOntoHosts(vms, host);
+        const {hosts, needs, gaps, reason} = packVmsCached(vms, host);
         const all = (key: "cores" | "memoryGiB" | "diskGB" | "iops") => sum(vms, (vm) => vm.count * vm[key]);
         const groups = new Map<string, number>();
         for (const {group, count} of vms) if (group) groups.set(group, (groups.get(group) ?? 0) + count);
@@ -221,7 +223,7 @@ describe("host packing", () => {
   });
 
   test("reports the limiting resource, breaking ties in the order CPU, memory, disk", () => {
-    const limitingResource = (vm: Partial<IdenticalVmGroup>) => packVmsOntoHosts([machine(vm)], host).reason;
+    const limitingResource = (vm: Partial<IdenticalVmGroup>) => packVmsCached([machine(vm)], host).reason;
     expect(limitingResource({count: 7, cores: 30})).toBe("cpu");
     expect(limitingResource({count: 7, memoryGiB: 128})).toBe("memory");
     expect(limitingResource({count: 7, diskGB: 2_000})).toBe("disk");
@@ -232,9 +234,9 @@ describe("host packing", () => {
   });
 
   test("counts the extra hosts caused by fragmentation", () => {
-    expect(packVmsOntoHosts([machine({count: 3, cores: 36})], host)).toMatchObject({hosts: 3, gaps: 1, reason: "cpu"});
+    expect(packVmsCached([machine({count: 3, cores: 36})], host)).toMatchObject({hosts: 3, gaps: 1, reason: "cpu"});
     const full = [machine({id: "a", count: 2, cores: 36}), machine({id: "b", count: 2, cores: 24})];
-    expect(packVmsOntoHosts(full, host)).toMatchObject({hosts: 2, gaps: 0});
+    expect(packVmsCached(full, host)).toMatchObject({hosts: 2, gaps: 0});
   });
 
   test("mixes CPU-heavy and memory-heavy VMs to reduce fragmentation", () => {
@@ -244,7 +246,7 @@ describe("host packing", () => {
       machine({id: `${id}-platform`, count: 11, cores: 15, memoryGiB: 121})
     ]);
     // The 1,065 cores fill 8.9 hosts of 120. Six platform nodes alone would fill a host's memory and strand 30 cores.
-    expect(packVmsOntoHosts(vms, {...host, cores: 120, memoryGiB: 728})).toMatchObject({
+    expect(packVmsCached(vms, {...host, cores: 120, memoryGiB: 728})).toMatchObject({
       needs: {cpu: 9, memory: 9},
       gaps: 1
     });
@@ -256,8 +258,8 @@ describe("host packing", () => {
       machine({id: "cp", group: "cp", count: 3, cores: 20, memoryGiB: 80})
     ];
     // Two half-host workers on one host would leave no space for a control plane VM, and those need separate hosts.
-    expect(packVmsOntoHosts(workers(30, 128), host)).toMatchObject({hosts: 3, gaps: 0});
-    expect(packVmsOntoHosts(workers(40, 170), host)).toMatchObject({hosts: 3, gaps: 0});
+    expect(packVmsCached(workers(30, 128), host)).toMatchObject({hosts: 3, gaps: 0});
+    expect(packVmsCached(workers(40, 170), host)).toMatchObject({hosts: 3, gaps: 0});
   });
 });
 

@@ -25,15 +25,6 @@ const LARGER_COUNT_FACTORS = [1.5, 2];
 /** A layout with a failover reserve and a growth policy, at each starting count, from the fewest upward. */
 export type CandidateSeries = readonly ScenarioInput[];
 
-/**
- * Lists every candidate that can be recommended. The search skips the parts that cannot win, and the tests forecast all of
- * it.
- */
-export function listDesignSpace(fleet: Fleet): ScenarioInput[] {
-  const placements = listPlacements(listRequiredReserves(fleet.scenario), fleet).flat();
-  return placements.flatMap((changes) => listTopologies(changes, fleet));
-}
-
 /** Returns the kinds of reserve that a recommended design can have. A reserve that the user asked for is kept. */
 export function listRequiredReserves(scenario: Scenario): FailoverReserve[] {
   if (requiresFailover(scenario) || resolveFailoverReserve(scenario) !== "none") return ["spread", "standby"];
