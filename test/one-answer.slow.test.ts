@@ -15,12 +15,15 @@ import {prepareScenario} from "../src/lib/model/plan/prepare.js";
 import {formatScheduleCsv} from "../src/lib/outputs/schedule.js";
 import * as library from "../src/library.js";
 import {getCatalog} from "./sizing-properties/fleets.js";
-import {type AgreementCase, drawAgreementCases} from "./support/agreement-cases.js";
+import {type AgreementCase, drawAgreementCases, serverCases} from "./support/agreement-cases.js";
 import {commandLine} from "./support/cli-files.js";
 import {catalog, priceBook} from "./support/library.js";
 import {tries} from "./support/tries.js";
 
-const cases = drawAgreementCases(tries(56, 28), Number(process.env.SEED ?? 1), "2027-08-30");
+const cases = [
+  ...drawAgreementCases(tries(56, 28), Number(process.env.SEED ?? 1), "2027-08-30"),
+  ...Object.values(serverCases)
+];
 
 /** Each figure's value, by the place that shows it. */
 type Readings = Record<string, Record<string, unknown>>;

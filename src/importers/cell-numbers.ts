@@ -26,7 +26,7 @@ const PART_OF_TOTAL = /^([\d.,]+) ?([KMGT]i?B?)? ?(?:\/|of) ?[\d.,]+ ?([KMGT]i?B
 const PRICE_PERIOD = /(?<=[\d\s])(?:\/|per |a )\s*(?:hour|hr|h|month|mo|m)\.?$/i;
 
 /** Returns a price without its currency and period. Accountants write a negative amount in parentheses. */
-export const toPlainAmount = (text: string): string =>
+const toPlainAmount = (text: string): string =>
   stripCurrencyCodesAndSymbols(text)
     .replace(PRICE_PERIOD, "")
     .replace(/(?<=\d)[.,]-+$/, "")

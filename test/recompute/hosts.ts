@@ -233,11 +233,19 @@ function buildVm(line: PlanBomLine, {scenario}: Plan, bound: Bound, capacity: Si
     parts,
     cores: cores / parts,
     memoryGiB: memoryGiB / parts,
-    storageGB: (line.storageGB.high > 0 ? line.storageGB[bound] : SYSTEM_GB) / parts,
+    storageGB: orderDiskGB(line.storageGB.high > 0 ? line.storageGB[bound] : SYSTEM_GB, scenario) / parts,
     iops: line.iops ?? 0,
     // Nodes for hosted control planes have dedicated cores, but no quorum.
     group: critical && line.role !== "hosted-control-planes" ? line.id : null
   };
+}
+
+/** Returns the GB of the smallest disk that holds `gb`, on new servers. Disks come in tens of GiB and powers of two. */
+function orderDiskGB(gb: number, scenario: Plan["scenario"]): number {
+  if (scenario.hosts !== "new") return gb;
+  let gib = Math.ceil((gb * 1e9) / 2 ** 30 - EPSILON);
+  while (gib % 10 && !Number.isInteger(Math.log2(gib))) gib++;
+  return (gib * 2 ** 30) / 1e9;
 }
 
 function listVms(plan: Plan, region: string, bound: Bound, capacity: Size): Vm[] {

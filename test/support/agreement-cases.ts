@@ -107,27 +107,63 @@ export function drawAgreementCases(count: number, seed: number, today: string): 
       ...choices.map(({stored}) => stored)
     );
 
-    if (!isReopened)
-      return {
-        name: JSON.stringify(first),
-        today,
-        input: first,
-        written: Object.assign(
-          {clusters, machinesPerCluster: perCluster, sizedFor},
-          ...choices.map((choice) => choice.written ?? choice.stored)
-        ),
-        saved: {text: saveFile(first, today), flags: []}
-      };
-
-    const text = saveFile({...first, ...approvePlan(forecastGrowth(first, getCatalog(first), written))}, written);
-    const {schema: _schema, version: _version, machines: _machines, ...settings} = JSON.parse(text);
-    const later = Math.round(factor * clusters);
-    return {
-      name: `${JSON.stringify(first)}, approved on ${written} and reopened with ${later} clusters`,
+    if (isReopened) return reopenApproved(first, written, today, Math.round(factor * clusters));
+    return createCase(
+      first,
       today,
-      input: {...settings, clusters: later, machines: later * perCluster},
-      written: {...settings, clusters: later, machinesPerCluster: perCluster},
-      saved: {text, flags: ["--clusters", String(later)]}
-    };
+      Object.assign(
+        {clusters, machinesPerCluster: perCluster, sizedFor},
+        ...choices.map((choice) => choice.written ?? choice.stored)
+      )
+    );
   });
 }
+
+function createCase(input: ScenarioInput, today: string, written: AgreementCase["written"] = input): AgreementCase {
+  return {name: JSON.stringify(input), today, input, written, saved: {text: saveFile(input, today), flags: []}};
+}
+
+/** Approves a plan on one date, and reopens it on `today` with another number of clusters. */
+function reopenApproved(first: ScenarioInput, date: string, today: string, clusters: number): AgreementCase {
+  const perCluster = (first.machines ?? 0) / (first.clusters ?? 1);
+  const text = saveFile({...first, ...approvePlan(forecastGrowth(first, getCatalog(first), date))}, date);
+  const {schema: _schema, version: _version, machines: _machines, ...settings} = JSON.parse(text);
+  return {
+    name: `${JSON.stringify(first)}, approved on ${date} and reopened with ${clusters} clusters`,
+    today,
+    input: {...settings, clusters, machines: clusters * perCluster},
+    written: {...settings, clusters, machinesPerCluster: perCluster},
+    saved: {text, flags: ["--clusters", String(clusters)]}
+  };
+}
+
+const REVIEW_DATE = "2026-12-30";
+const onNewServers = {hosts: "new", sizedFor: "first-order"} as const;
+const bank = {...onNewServers, clusters: 120, machines: 2_400, growthPercent: 40} as const;
+const telco = {
+  ...onNewServers,
+  clusters: 900,
+  machines: 2_700,
+  growthPercent: 0,
+  provider: "metal3",
+  bareMetal: true
+} as const;
+const retailer = {
+  ...onNewServers,
+  clusters: 450,
+  machines: 3_600,
+  growthPercent: 25,
+  regions: evenly("east", "west"),
+  provider: "vsphere",
+  centraliseMetrics: true
+} as const;
+
+/** Plans on new servers whose figures must also agree between the sections of a page. */
+export const serverCases = {
+  small: () => createCase({...onNewServers, clusters: 15, machines: 300, provider: "metal3"}, REVIEW_DATE),
+  retailer: () => createCase(retailer, REVIEW_DATE),
+  approved: () => reopenApproved(bank, REVIEW_DATE, REVIEW_DATE, 120),
+  corrected: () => reopenApproved(bank, REVIEW_DATE, REVIEW_DATE, 300),
+  bareMetal: () => createCase(telco, REVIEW_DATE),
+  editedBareMetal: () => createCase({...telco, pools: ["platform=5"]}, REVIEW_DATE)
+} as const satisfies Readonly<Record<string, () => AgreementCase>>;

@@ -1,5 +1,6 @@
 // Renders the BOM page's line items, and what the node pool table leaves out.
 
+import {describeEndpointCost} from "../../lib/analyses/bom/endpoints.js";
 import {explainPlanOrBomNumberAtPath} from "../../lib/analyses/bom/explain.js";
 import {type BomGrouping, groupBom} from "../../lib/analyses/bom/groups.js";
 import {listPoolRows} from "../../lib/analyses/hardware/pool-rows.js";
@@ -57,6 +58,7 @@ export function renderRestOfBom(live: PlanRenderContext): HTMLElement {
     existingHosts &&
       convertDollarAmountsInText(describeExistingHostCapacityCheck(existingHosts, plan.scenario, catalog), currency),
     plan.cost && describeRegionsUsingDefaultPrices(plan.cost, catalog),
+    convertDollarAmountsInText(describeEndpointCost(plan, catalog), currency),
     estimatesSeriesCount(plan.scenario) &&
       "Thanos sizing uses an estimated series count; measure yours before you order."
   ].flatMap((note) => note || []);

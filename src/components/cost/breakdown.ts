@@ -68,7 +68,7 @@ export function renderCostAllocationFootnote({plan, catalog, currency}: PlanRend
 
   const existingHostFit = checkExistingHostCapacity(plan, catalog);
   const notes = [
-    formatMessage(catalog, "cost-shares"),
+    formatMessage(catalog, "cost-shares", {isExisting: scenario.hosts !== "new"}),
     describeCostOnSharedHosts(cost, scenario, catalog),
     existingHostFit && describeExistingHostCapacityCheck(existingHostFit, plan.scenario, catalog)
   ];

@@ -9,7 +9,7 @@ import {memoize} from "../../lib/common/engine/memoize.js";
 import {convertDollarAmountsInText, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
-import {formatTcoChange, hasPrice, listLabels} from "../../lib/outputs/layouts.js";
+import {formatTcoChange, hasPrice, listLabels, listPurchaseAmounts} from "../../lib/outputs/layouts.js";
 import {createApplyButton} from "../designs/apply-button.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {type BackgroundCalculationResult, dimUntilServerIsChosen, type PlanRenderContext} from "../state/live-plan.js";
@@ -49,7 +49,7 @@ export function renderLayoutTable(live: PlanRenderContext, result: ComparisonRes
   const renderTco = ({offer: {design}}: PricedLayout) => [
     el("b", "", formatUsd(design.tco)),
     el("small", {title: "Compared with this plan"}, formatTcoChange(design.tco, currentTco, currency)),
-    design.upfront > 0 && el("small", "", `${formatUsd(design.upfront)} upfront`)
+    ...listPurchaseAmounts(design, currency).map((amount) => el("small", "", amount))
   ];
 
   const headings = ["Layout", `${tco} by tier`, "Monthly", tco, "If a management cluster fails", "If a region fails"];

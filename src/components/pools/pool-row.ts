@@ -8,6 +8,7 @@ import type {PoolP90} from "../../lib/analyses/queries/ranges.js";
 import {formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {formatCount, formatNumber, formatPercent, formatToAboutThreeDigits} from "../../lib/common/text/format.js";
 import type {PoolSettings} from "../../lib/inputs/scenario/pool-choices.js";
+import {usesBareMetalNodes} from "../../lib/inputs/scenario/scenario.js";
 import {parseNodeShape} from "../../lib/inputs/scenario/vm-sizes.js";
 import {formatBomLineFilterQuery} from "../../lib/model/base/bill.js";
 import type {CpuOrMemoryKey} from "../../lib/model/base/resources.js";
@@ -117,6 +118,7 @@ function renderUtilization(row: PoolRow, key: CpuOrMemoryKey, {view, simulation}
     "span",
     "soft",
     renderExplainableNumber(used, `poolLoads.${row.id}.${key}.plan`, formatToAboutThreeDigits),
+    usesBareMetalNodes(view.live.plan.scenario) && ` of ${formatNumber(nodeSize)}`,
     key === "vcpu" ? " vCPU" : " GiB",
     isUncertain &&
       dimWhenStale(

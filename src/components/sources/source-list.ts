@@ -4,7 +4,7 @@ import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {el} from "../dom.js";
 import {renderTable} from "../table.js";
 
-export const sourceKindLabels: Readonly<Record<string, string>> = {
+const sourceKindLabels: Readonly<Record<string, string>> = {
   measured: "Measured",
   published: "Published",
   guide: "Unofficial guide",

@@ -6,9 +6,7 @@ import type {QueryMessage} from "../../lib/analyses/queries/table.js";
 import type {WebWorkerResponse} from "./worker-queue.js";
 
 type WorkerRequest =
-  | {readonly catalog: string; readonly books: Readonly<Record<string, string>>}
-  | {readonly cancel: true}
-  | QueryMessage;
+  {readonly catalog: string; readonly books: Readonly<Record<string, string>>} | {readonly cancel: true} | QueryMessage;
 
 let service: Promise<PlannerQueryService> | undefined;
 

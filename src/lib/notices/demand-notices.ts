@@ -113,8 +113,8 @@ function buildExceededLimitNotices({limits, scenario}: PlanWithoutNotices, catal
 
 /** Reports the limits that the plan meets only with tuned flags: the etcd quota, and the worst of the controllers'. */
 function checkRequiredFlags({limits, scenario}: PlanWithoutNotices, catalog: Catalog): Notice[] {
-  const exceeded = limits.flatMap(({id, withoutFlags, source}) =>
-    withoutFlags?.status === "over" ? {id, source, use: toNumericLimitUsage(withoutFlags)} : []
+  const exceeded = limits.flatMap(({id, withoutFlags, source, capacity}) =>
+    withoutFlags?.status === "over" ? {id, source, capacity, use: toNumericLimitUsage(withoutFlags)} : []
   );
   const ofControllers = exceeded.filter(({id}) => id !== "etcd-db");
   const worst = ofControllers.find(({id}) => getCapacityLimitRow(id, catalog).class === "hard") ?? ofControllers[0];
@@ -123,7 +123,9 @@ function checkRequiredFlags({limits, scenario}: PlanWithoutNotices, catalog: Cat
     const {id, source, use} = limit;
     if (id !== "etcd-db" && limit !== worst) return [];
     const notice = limit === worst && findBundledCapiVersion(scenario) ? "flags-needed/installer" : "flags-needed";
-    return createNotice(catalog, notice, {use: formatLimitUsage(use)}, {field: getLimitField(id, catalog), source});
+    const capacity = toNumberBranchingOnSamples(limit.capacity);
+    const params = {use: formatLimitUsage(use), raised: capacity > use.capacity && formatToAboutThreeDigits(capacity)};
+    return createNotice(catalog, notice, params, {field: getLimitField(id, catalog), source});
   });
 }
 

@@ -83,7 +83,7 @@ export const nameResource = ({wording, params}: ResourceReading, catalog: Catalo
   formatMessage(catalog, `room/${wording}`, params);
 
 /** Returns the values that name a pool's resource in messages, such as "platform worker" and "CPU". */
-export function namePoolResource({role, resource}: PoolUtilization, catalog: Catalog): MessageParams {
+function namePoolResource({role, resource}: PoolUtilization, catalog: Catalog): MessageParams {
   return {
     machines: formatMessage(catalog, `machines/${getBomTierContainingRole(role).id}`),
     resource: formatMessage(catalog, `own-hosts/${resource}`),
@@ -95,6 +95,7 @@ function readPool(pool: PoolUtilization, plan: Plan, catalog: Catalog): Resource
   const {role, resource, required, available} = pool;
   const params = {...namePoolResource(pool, catalog), percent: role === "platform" && plan.scenario.headroomPercent};
   const reading = {wording: "machines", params, unit: units[resource] ?? ""} as const;
+  if (pool.pods) return {...reading, used: pool.pods, capacity: undefined, maximum: available};
   if (resource !== "vcpu" && resource !== "memoryGiB") return {...reading, used: required, capacity: available};
 
   // The node pool table shows the same load, so both give the same percentage.
@@ -109,7 +110,7 @@ function readPool(pool: PoolUtilization, plan: Plan, catalog: Catalog): Resource
 }
 
 function readHosts(
-  {resource, region, used, capacity}: HostUtilization,
+  {resource, region, used, capacity, cores}: HostUtilization,
   {constraints}: Plan,
   catalog: Catalog
 ): ResourceReading {
@@ -117,6 +118,7 @@ function readHosts(
   const hosts = all.find((other) => other.region === region);
   const params = {
     region: (all.length > 1 || !hosts) && region,
+    isDisk: hosts?.kind === "servers" && !hosts.isBareMetal && (resource === "storageGB" || resource === "objectTB"),
     resource: resource !== "servers" && formatMessage(catalog, `own-hosts/${resource}`, {members: used}),
     ...(hosts?.kind === "servers" && {
       isBought: true,
@@ -127,6 +129,7 @@ function readHosts(
   const ofCapacity =
     hosts?.kind === "reserved" ? "reserved" : hosts?.kind === "listed" && resource === "objectTB" ? "objects" : "hosts";
   const wording = resource === "servers" ? resource : resource === "hosts" ? "apart" : ofCapacity;
+  if (cores) return {wording, params, unit: "cores", ...cores};
   return {wording, params, unit: units[resource] ?? (resource === "hosts" ? resource : ""), used, capacity};
 }
 

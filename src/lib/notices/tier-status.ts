@@ -11,8 +11,10 @@ import {createSizingContext} from "../model/base/context.js";
 import {estimateManagementClusterDemand} from "../model/demand/demand.js";
 import {computeTierShareOfOneWorkerNode, getsDedicatedNodes} from "../model/nodes/dedicated-nodes.js";
 import {getAssumedManagementNodeCount} from "../model/nodes/node-groups.js";
+import {getTodaysPlan} from "../model/plan/bom-plan.js";
 import {countManageableClusters} from "../model/plan/capacity.js";
 import {findLargestManagementClusterDemand, isProvidedByManagedService, type Plan} from "../model/plan/plan.js";
+import {findStock} from "../model/plan/stock.js";
 
 /** Why a BOM tier is on or off, and how to enable it. */
 export interface BomTierStatus {
@@ -85,11 +87,13 @@ function explainDedicatedNodes(
     isWithEtcd: tier === "etcd" || !includesBomTier(planned.bill, "platform"),
     isEtcd: tier === "etcd",
     isNeverRequired,
+    isBuilt: findStock(getTodaysPlan(planned)).isBuilt,
     ...forecast
   };
 
   // A cluster that is built to the standard size has the standard cluster's tiers, so `isOn` comes from the BOM.
-  return {why: formatMessage(catalog, `tier/${isOn ? "separate" : "shared"}`, params), input, thresholdClusters};
+  const reason = isOn ? "separate" : check.isOn ? "kept" : "shared";
+  return {why: formatMessage(catalog, `tier/${reason}`, params), input, thresholdClusters};
 }
 
 /**

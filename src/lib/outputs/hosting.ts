@@ -47,6 +47,8 @@ export interface HostingRow {
   /** What `rest` is, such as "Depreciation", or "" if it is 0. */
   readonly restLabel: string;
   readonly tco: number;
+  /** The TCO without the depreciation of hardware that is already owned or approved. */
+  readonly payments: number;
   readonly tcoParts: CostParts;
 }
 
@@ -58,7 +60,7 @@ export interface HostingTable {
   readonly rows: readonly HostingRow[];
 }
 
-export const REST_HEADING = "Not paid in these years";
+const REST_HEADING = "Not paid in these years";
 
 /** Lists the user's own providers first, and then the others by TCO. An option that does not work comes last. */
 export function buildHostingTable(
@@ -109,6 +111,7 @@ export function buildHostingTable(
       rest: depreciation.total + owed.total,
       restLabel: upperFirst(formatList(restLabels.flatMap((label) => label || []))),
       tco: tco.total,
+      payments: tco.total - depreciation.total,
       tcoParts: design.tcoParts
     };
   });
@@ -158,7 +161,10 @@ export function describeHostingVerdict(table: HostingTable): string {
     rival.tco === best.tco ? "the same as" : `${formatCurrencyAmount(rival.tco - best.tco, currency)} less than`;
   const other = isOnPremises(rival) || isHybridFleet(table.scenario) ? lowerFirst(rival.title) : rival.title;
   const period = months % 12 ? formatCount(months, "months") : formatCount(months / 12, "years");
-  return `${best.title} ${isPlural ? "cost" : "costs"} ${amount} ${other} over ${period}`;
+  // Leaving hardware that is already paid for lowers the TCO, but does not bring the money back.
+  const extra = best.payments - rival.payments;
+  const cash = extra > 0 ? `, but ${formatCurrencyAmount(extra, currency)} more in new payments` : "";
+  return `${best.title} ${isPlural ? "cost" : "costs"} ${amount} ${other} over ${period}${cash}`;
 }
 
 /** The excluded costs that can differ between servers and a cloud, by their ID in not-included.csv. */

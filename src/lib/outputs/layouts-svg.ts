@@ -5,7 +5,7 @@ import type {LayoutComparison, PricedLayout} from "../analyses/designs/compariso
 import type {FailureSummary} from "../analyses/failure/largest.js";
 import {type Currency, convertDollarAmountsInText, formatUsdInCurrency} from "../common/text/currency.js";
 import {formatTcoLabel} from "../model/cost/cost.js";
-import {formatTcoChange, hasPrice, listLabels, listUsedParts} from "./layouts.js";
+import {formatTcoChange, hasPrice, listLabels, listPurchaseAmounts, listUsedParts} from "./layouts.js";
 import {type Block, type Column, colors, drawBar, drawTexts, renderTcoTableSvg, small} from "./tco-table-svg.js";
 
 const columns = {
@@ -41,7 +41,7 @@ function drawRow(row: PricedLayout, rows: readonly PricedLayout[], currency: Cur
   const price = [
     {text: formatUsd(design.tco), isBold: true},
     small(formatTcoChange(design.tco, currentTco, currency)),
-    small(design.upfront ? `${formatUsd(design.upfront)} upfront` : "")
+    ...listPurchaseAmounts(design, currency).map((amount) => small(amount))
   ];
 
   const highest = max(rows.filter(hasPrice), ({offer}) => offer.design.tco) || 1;

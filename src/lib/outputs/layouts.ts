@@ -1,8 +1,14 @@
 // Formats the layout table for the page, for spreadsheets and for slides.
 
+import type {DesignAssessment} from "../analyses/designs/assessment/assess.js";
 import {costParts} from "../analyses/designs/assessment/tco-parts.js";
 import type {LayoutComparison, PricedLayout} from "../analyses/designs/comparison.js";
-import {type Currency, convertDollarAmountsInText, formatCurrencyAmount} from "../common/text/currency.js";
+import {
+  type Currency,
+  convertDollarAmountsInText,
+  formatCurrencyAmount,
+  formatUsdInCurrency
+} from "../common/text/currency.js";
 import {BYTE_ORDER_MARK, type CsvCell, formatCsvLine} from "../common/text/format.js";
 import {formatTcoLabel, roundPreservingTotal} from "../model/cost/cost.js";
 
@@ -19,6 +25,14 @@ export const listUsedParts = (rows: readonly PricedLayout[]): typeof costParts =
 export function formatTcoChange(usd: number, currentUsd: number, currency: Currency): string {
   const change = Math.round(usd * currency.rate) - Math.round(currentUsd * currency.rate);
   return change ? `${change > 0 ? "+" : ""}${formatCurrencyAmount(change, currency)}` : "";
+}
+
+/** Formats what a design that buys servers pays upfront, and what its later orders add to the TCO. */
+export function listPurchaseAmounts({upfront, monthly, months, tco}: DesignAssessment, currency: Currency): string[] {
+  if (!upfront) return [];
+  const later = tco - upfront - months * monthly;
+  const amounts = [`${formatUsdInCurrency(upfront, currency)} upfront`];
+  return later > 0.01 * tco ? [...amounts, `${formatUsdInCurrency(later, currency)} for later orders`] : amounts;
 }
 
 /** Returns the table as a header and one row per layout. The tiers of a row add up to its TCO. */

@@ -15,7 +15,7 @@ export const limitTableColumns: ColumnDefinitions<EvaluatedCapacityLimit> = {
   class: (limit) => limit.class,
   of: ({of}) => of,
   demand: defineColumn(
-    {title: "Current", path: limitPath("demand"), write: formatToAboutThreeDigits},
+    {title: "Load", path: limitPath("demand"), write: formatToAboutThreeDigits},
     ({demand}) => demand
   ),
   capacity: defineColumn(

@@ -4,6 +4,7 @@ import {groups} from "d3-array";
 import {type Bom, bomCostColumnKeys, buildBom, describeExistingNodes, isFirstOrderLineId} from "../analyses/bom/bom.js";
 import {bomCostColumns, bomHardwareColumns} from "../analyses/bom/columns.js";
 import {getRequiredDiskGiB} from "../analyses/bom/disk-targets.js";
+import {describeEndpointCost} from "../analyses/bom/endpoints.js";
 import {
   type BomGroup,
   type BomTotals,
@@ -55,7 +56,6 @@ import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {describeOverrides} from "../inputs/scenario/overrides/describe.js";
 import {getSizingMethodTraits} from "../model/base/basis-traits.js";
 import type {PlanBomLine} from "../model/base/bill.js";
-import type {EvaluatedCapacityLimit} from "../model/base/limits.js";
 import {listOmittedCostNames} from "../model/cost/cost.js";
 import {roundUpToOrderableDiskGiB} from "../model/cost/disk-size.js";
 import {formatBomRegion} from "../model/cost/pricing.js";
@@ -308,7 +308,7 @@ function formatDetails(
     costBreakdownSection(plan, bom, catalog),
     forecast && formatPaymentsByYear(forecast),
     nodeUtilizationSection(plan, catalog),
-    limitsSection(plan.limits),
+    limitsSection(plan),
     quotasSection(buildQuotaTableRows(plan, catalog))
   );
 }
@@ -389,7 +389,10 @@ function costBreakdownSection(plan: Plan, {lines, currency}: Bom, catalog: Catal
   });
 
   const notes = [
-    cost.priceBook === "onprem" && components.length > 1 && formatMessage(catalog, "cost-shares"),
+    cost.priceBook === "onprem" &&
+      components.length > 1 &&
+      formatMessage(catalog, "cost-shares", {isExisting: plan.scenario.hosts !== "new"}),
+    convertDollarAmountsInText(describeEndpointCost(plan, catalog), currency),
     convertDollarAmountsInText(describeAmortizedCost(plan, catalog), currency),
     formatMessage(catalog, "memo-not-included", {
       parts: listOmittedCostNames(cost).map(lowerFirst).join("; ")
@@ -417,7 +420,7 @@ function nodeUtilizationSection(plan: Plan, catalog: Catalog): string {
   return formatTitledSection("Node utilization with one node down (N+1)", formatTerminalTable(headings, rows));
 }
 
-function limitsSection(limits: readonly EvaluatedCapacityLimit[]): string {
+function limitsSection({limits, scenario}: Plan): string {
   const rows = limits.map((limit) => [
     formatCapacityLimitName(limit),
     terminalLimitSeverityLabels[limit.class],
@@ -428,17 +431,11 @@ function limitsSection(limits: readonly EvaluatedCapacityLimit[]): string {
     limit.status === "ok" ? "" : terminalLimitStatusLabels[limit.status],
     limit.needs === null ? "" : formatNumber(limit.needs)
   ]);
-  const headings = [
-    "LIMIT",
-    "TYPE",
-    "CURRENT",
-    "MAXIMUM",
-    "USED",
-    "USED\n(RANGE)",
-    "STATUS",
-    "MGMT CLUSTERS\nREQUIRED"
-  ];
-  return formatTitledSection("All limits", formatTerminalTable(headings, rows));
+  const headings = ["LIMIT", "TYPE", "LOAD", "MAXIMUM", "USED", "USED\n(RANGE)", "STATUS", "MGMT CLUSTERS\nREQUIRED"];
+  return formatTitledSection(
+    `All limits, at ${formatCount(scenario.clusters, "clusters")}`,
+    formatTerminalTable(headings, rows)
+  );
 }
 
 function quotasSection(quotas: readonly QuotaTableRow[]): string {

@@ -28,6 +28,7 @@ import {getLimitSubjectDisplayName, type LimitSeverity} from "../inputs/catalog/
 import {formatForecastDate} from "../model/base/forecast-dates.js";
 import type {UtilizationStatus} from "../model/base/limits.js";
 import {getPlanHardwareTotals, type Plan} from "../model/plan/plan.js";
+import {formatUsageOrCapacityNumber} from "../notices/resources.js";
 import {describeWorkloadLicenses} from "../notices/workload-licenses.js";
 
 /** A growth forecast together with its P90 budget in USD, if that was simulated. */
@@ -177,7 +178,9 @@ function selectClosestLimits(rows: readonly ResourceHeadroomRow[]): ResourceHead
 export function formatFirstBottlenecksTable(rows: readonly ResourceHeadroomRow[], endDate?: string): string {
   const cells = selectClosestLimits(rows).map((row) => {
     const {now, later, enough, until} = formatResourceHeadroomRow(row);
-    return [row.name, now, later, enough, until];
+    const hasHeadroom = row.used <= row.capacity && row.capacity < 0.995 * row.maximum;
+    const usable = hasHeadroom ? ` (${formatUsageOrCapacityNumber(row.capacity)} usable)` : "";
+    return [row.name, now + usable, later, enough, until];
   });
   const forecastHeading = endDate ? formatForecastDate(endDate).toUpperCase() : "FORECAST";
   return formatTerminalTable(["RESOURCE", "USED TODAY", forecastHeading, "MAX. FLEET SIZE", "STATUS"], cells);

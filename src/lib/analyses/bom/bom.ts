@@ -1,7 +1,7 @@
 // Builds the bill of materials (BOM) that the site shows and exports, with one line per node pool as it is ordered.
 // Costs are in the display currency, to the cent.
 
-import {sum} from "d3-array";
+import {maxIndex, sum} from "d3-array";
 import {type Currency, getDisplayCurrency} from "../../common/text/currency.js";
 import {formatCount, formatNumber} from "../../common/text/format.js";
 import {isWithdrawnOverride} from "../../inputs/scenario/overrides/withdrawn.js";
@@ -149,7 +149,7 @@ export function buildBom(plan: Plan, options: BuildBomOptions = {}): Bom {
     ([id, value]) => `${id} = ${value} (${isWithdrawnOverride(id) ? "ignored" : "your value"})`
   );
   return {
-    lines: [...hardware, ...others].map((line) => convertCosts(line, currency.rate)),
+    lines: convertCosts([...hardware, ...others], currency.rate),
     currency,
     scope: nameBomScope(plan),
     overrides: overrides.join("; ")
@@ -281,7 +281,21 @@ export function createCostOnlyLine(id: string, name: string, usd: BomCosts): Bom
   };
 }
 
-function convertCosts(line: BomLine, rate: number): BomLine {
-  const convert = (usd: number) => Math.round(100 * usd * rate) / 100;
-  return {...line, upfront: convert(line.upfront), monthly: convert(line.monthly), amortized: convert(line.amortized)};
+/** Converts costs to the cent. If their sum would round to another whole amount than the total, the largest adjusts. */
+function convertCosts(lines: readonly BomLine[], rate: number): BomLine[] {
+  const convert = (key: BomCostColumnKey) => {
+    const cents = lines.map((line) => Math.round(100 * line[key] * rate));
+    const total = rate * sum(lines, (line) => line[key]);
+    const isOff = rate !== 1 && Math.round(sum(cents) / 100) !== Math.round(total);
+    const adjusted = isOff ? maxIndex(cents) : -1;
+    return cents.map((amount, index) => (index === adjusted ? amount + Math.floor(100 * total) - sum(cents) : amount));
+  };
+  const [upfront, monthly, amortized] = bomCostColumnKeys.map(convert);
+  const at = (cents: readonly number[] | undefined, index: number) => (cents?.[index] ?? 0) / 100;
+  return lines.map((line, index) => ({
+    ...line,
+    upfront: at(upfront, index),
+    monthly: at(monthly, index),
+    amortized: at(amortized, index)
+  }));
 }

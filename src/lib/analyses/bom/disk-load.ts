@@ -6,7 +6,7 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getBomComponentRoleDefinition} from "../../inputs/tiers/registry.js";
 import {getNodeOrInstanceCount, type TraceableBomLine} from "../../model/base/bill.js";
 import {createSizingContext} from "../../model/base/context.js";
-import {createDiskWriteEstimator} from "../../model/cluster/disk-writes.js";
+import {countWritingNodes, createDiskWriteEstimator} from "../../model/cluster/disk-writes.js";
 import {getTrafficCostParameterRange, type PricingContext} from "../../model/cost/pricing.js";
 import type {TraceablePlan} from "../../model/plan/plan.js";
 import {getIoParameter} from "./io-parameters.js";
@@ -24,18 +24,25 @@ export interface DiskLoad {
 /** Returns the loads on a BOM line's disks. A node on which etcd shares a disk with other components has two. */
 export function listDiskLoads(line: TraceableBomLine, plan: TraceablePlan, pricing: PricingContext): DiskLoad[] {
   const {catalog, scenario} = pricing;
-  const spread = (component: string, writeMBps: ModelValue | undefined) =>
-    writeMBps === undefined ? [] : [estimateDiskLoad(line, component, writeMBps, catalog)];
-  if (!line.hostsEtcd)
-    return spread(getBomComponentRoleDefinition(line.role).runsEtcdPods ? "etcd" : line.role, line.writeMBps);
-
+  const context = createSizingContext(scenario, catalog);
   const {managementClusters, canary} = plan.demand;
   const demand = [...managementClusters, canary].find((load) => load?.id === line.managementCluster);
+  const pools = plan.bill.filter(({managementCluster}) => managementCluster === line.managementCluster);
+
+  const spread = (component: string, writeMBps: ModelValue | undefined) => {
+    if (writeMBps === undefined) return [];
+    const writers =
+      demand && component !== "etcd"
+        ? countWritingNodes(line, pools, demand, context)
+        : getNodeOrInstanceCount(line).plan;
+    return [estimateDiskLoad(line, component, writers, writeMBps, catalog)];
+  };
+  if (!line.hostsEtcd)
+    return spread(getBomComponentRoleDefinition(line.role).runsEtcdPods ? "etcd" : line.role, line.writeMBps);
   if (!demand) return [];
 
   // The line's own write rate includes etcd's minimum, which is well above etcd's load.
-  const pools = plan.bill.filter(({managementCluster}) => managementCluster === line.managementCluster);
-  const estimateWrites = createDiskWriteEstimator(pools, demand, () => [], createSizingContext(scenario, catalog));
+  const estimateWrites = createDiskWriteEstimator(pools, demand, () => [], context);
   const etcdMBps = figure("etcd: peak write throughput", "MB/s")`
     {writes/s during an upgrade}${demand.peakWritesPerSecond.likely}
     × {kB per write}${getTrafficCostParameterRange("kb-per-write", pricing).likely}
@@ -49,11 +56,17 @@ export function getBlockSizeKB(component: string, {diskWrites}: Catalog): ModelV
   return createValueCitingTableCell(DISK_WRITES_FILE, row, "kBPerWrite");
 }
 
-function estimateDiskLoad(line: TraceableBomLine, component: string, perNode: ModelValue, catalog: Catalog): DiskLoad {
+function estimateDiskLoad(
+  line: TraceableBomLine,
+  component: string,
+  writers: ModelValue,
+  perNode: ModelValue,
+  catalog: Catalog
+): DiskLoad {
   const blockKB = getBlockSizeKB(component, catalog);
   const readRatio = getIoParameter(catalog, `reads-${component}`, "reads-prometheus");
   const writeMBps = figure(`${line.id}: peak writes`, "MB/s")`
-    {count}${getNodeOrInstanceCount(line).plan} × {MB/s each}${perNode}`;
+    {count}${writers} × {MB/s each}${perNode}`;
   const readMBps = figure(`${line.id}: peak reads`, "MB/s")`{writes}${writeMBps} × {reads per write}${readRatio}`;
   const toIops = (kind: string, rate: ModelValue) =>
     figure(`${line.id}: peak ${kind} IOPS`, "IOPS")`ceil({MB/s}${rate} × 1000 / {block size in kB}${blockKB})`;

@@ -1,8 +1,9 @@
 // Adds up the load balancers, gateways and IP addresses that a plan requires in each region.
 
-import {groups} from "d3-array";
+import {groups, sum} from "d3-array";
 import {exactCostSumFormula, sumValues} from "../../common/engine/common-formulas.js";
 import {evaluateAsNumbers, figure, labelValueWithPlanSection, type ModelValue} from "../../common/engine/value.js";
+import {formatUsd} from "../../common/text/format.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {TraceableBomLine} from "../../model/base/bill.js";
 import {getHostRegion} from "../../model/base/host-region.js";
@@ -33,6 +34,14 @@ export interface EndpointRow<Value = number> {
 /** Lists the load balancers, gateways and addresses of a plan. The list is empty without a price book. */
 export function listEndpointRows(plan: Plan, catalog: Catalog): EndpointRow[] {
   return evaluateAsNumbers(() => traceEndpointRows(plan, catalog)) as EndpointRow[];
+}
+
+/** States how much of the BOM's control plane rows pays for network resources. Returns "" if none is billed. */
+export function describeEndpointCost(plan: Plan, catalog: Catalog): string {
+  const usd = sum(listEndpointRows(plan, catalog), ({monthly}) => monthly);
+  return usd
+    ? `Control plane costs include ${formatUsd(usd)}/month for load balancers, gateways and IP addresses.`
+    : "";
 }
 
 /** Lists a plan's load balancers, gateways and addresses with the active evaluator. */

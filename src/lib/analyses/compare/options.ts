@@ -43,7 +43,7 @@ export interface OrderedDecisionMemoScenarios {
 /**
  * Returns a key that is equal for scenarios with the same plan and forecast. It ignores the name and display currency.
  */
-export function getScenarioKey(input: ScenarioInput, catalog: Catalog, today: string): string {
+function getScenarioKey(input: ScenarioInput, catalog: Catalog, today: string): string {
   return formatScenarioQuery({...withExplicitStartDate(input, catalog, today), name: "", currency: {}}, catalog);
 }
 

@@ -5,6 +5,7 @@ import {evaluateAsNumbers} from "../../common/engine/value.js";
 import {formatDuration, formatPercent} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
+import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {analyzeOutageImpactAndRecovery} from "./failure.js";
 import {listFailureCases} from "./losses.js";
@@ -64,6 +65,7 @@ export function summarizeLargestFailures(plan: Plan, catalog: Catalog): LargestF
     const params = {
       time: recoveryMinutes > 0 && formatDuration(recoveryMinutes),
       hasOthers: regions.length > 1,
+      hasGlobalTier: plan.bill.some(({region}) => region === GLOBAL_REGION),
       residency
     };
     return {

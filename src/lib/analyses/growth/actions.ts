@@ -1,6 +1,6 @@
 // Turns a forecast's orders and shortages into the action plan, which says what to order or change and by when.
 
-import {ascending, greatest, max} from "d3-array";
+import {ascending, greatest, max, pairs} from "d3-array";
 import {formatLongDate} from "../../common/text/dates.js";
 import type {MessageParams} from "../../common/text/message-template.js";
 import {toSentenceCase} from "../../common/text/sentence-case.js";
@@ -16,9 +16,11 @@ import {evaluateFleet} from "../../model/fleet/resolve-design.js";
 import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
 import {isSizedForGrowth} from "../../model/plan/bom-plan.js";
 import {listNodePoolResizes, type NodePoolResize, planInstalledNodes} from "../../model/plan/existing-design.js";
+import type {Period} from "../../model/plan/periods.js";
 import {getPlanHardwareTotals, getServerModel, type Plan} from "../../model/plan/plan.js";
 import {limitKinds, type ResourceKind} from "../../model/plan/resource-uses.js";
 import {checkExistingHostCapacity} from "../../notices/existing-host-fit.js";
+import {getEtcdDiskTargets} from "../bom/prerequisites.js";
 import {listOutgrownPools, type OutgrownPool} from "./chosen-pools.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
@@ -27,7 +29,8 @@ import {rentsInstances, sumRentedAlongside} from "./orders/cloud-resources.js";
 import {describeOrder, describeReservation, sumCapacity, sumQuantity} from "./orders/describe.js";
 import type {HostCapacity} from "./orders/host-capacity.js";
 import {isVmOnServer, type OrderItem} from "./orders/item.js";
-import {computePurchaseDeadline} from "./orders/ledger.js";
+import {computePurchaseDeadline, waitForServers} from "./orders/ledger.js";
+import {listPendingItems} from "./orders/pending.js";
 import {findLastCoveredMonth, getOrder, isPurchase, listHeld} from "./orders/schedule.js";
 import {type CapacityShortage, getRunway} from "./runway.js";
 
@@ -94,6 +97,7 @@ export function buildActionPlan(forecast: GrowthForecast, catalog: Catalog): Act
     ...vmTasks(forecast),
     ...listOutgrownPools(forecast.months).map((pool) => poolTask(pool, forecast)),
     ...flagTasks(forecast),
+    ...etcdDiskTasks(forecast),
     ...forecast.quotaWarnings.map(quotaTask)
   ];
 
@@ -168,11 +172,9 @@ function initialOrderTasks(forecast: GrowthForecast): Task[] {
 
 /** Returns the step for VMs that running management clusters need now, if they fit on the servers without an order. */
 function vmTasks(forecast: GrowthForecast): Task[] {
-  const order = getOrder(forecast, 0);
-  const vms = sumQuantity(
-    order.filter((item) => isVmOnServer(item) && item.quantity > 0),
-    "vm"
-  );
+  const order = waitForServers(getOrder(forecast, 0), listPendingItems(forecast));
+  const added = order.filter((item) => isVmOnServer(item) && item.quantity > 0);
+  const vms = sumQuantity(added, "vm");
   if (!vms || !forecast.stock.isBuilt || order.some(({kind}) => kind === "server" || kind === "management-cluster"))
     return [];
 
@@ -186,7 +188,7 @@ function vmTasks(forecast: GrowthForecast): Task[] {
       kind: "management-clusters",
       id: "vms",
       why: "start",
-      deadline: withoutLeadTime(forecast.growth.start),
+      deadline: withoutLeadTime(max(added, ({neededBy}) => neededBy) ?? forecast.growth.start),
       params,
       path: vcpuPathAt(0)
     }
@@ -309,7 +311,7 @@ function orderTasks(month: number, forecast: GrowthForecast): Task[] {
   const shared = {
     clusters: fleet.clusters,
     date: formatForecastDate(fleet.date),
-    until: !month && Boolean(forecast.todaysMoney?.forGrowth) && until
+    until: !month && (Boolean(forecast.todaysMoney?.forGrowth) || isSizedForGrowth(forecast.plan)) && until
   };
   const task = (kind: "order" | "reserve", what: string): Task => {
     const replacesServers =
@@ -401,6 +403,25 @@ function flagTasks(forecast: GrowthForecast): Task[] {
   const path = `growth.${findLastCoveredMonth(forecast, worst.start).fleet.month}.limits.${worst.id}.withoutFlags.utilisation`;
   const id = findBundledCapiVersion(growth.scenario) ? "installer-flags" : "flags";
   return [{kind: "flags", id, why: "flags", deadline: withoutLeadTime(growth.start), params, path}];
+}
+
+/** Returns a step for each period that raises the targets of etcd disks on premises. Cloud volumes are in the orders. */
+function etcdDiskTasks({periods, months, growth}: GrowthForecast): Task[] {
+  if (growth.scenario.priceBook !== "onprem") return [];
+
+  const getTargets = ({plan}: Period) => {
+    const lines = plan.bill.filter(({hostsEtcd}) => hostsEtcd);
+    const {sequentialIops = 0, throughputMBps = 0} = getEtcdDiskTargets(lines, plan);
+    return {iops: max(lines, ({iops}) => iops) ?? 0, sequentialIops, throughputMBps};
+  };
+  return pairs(periods).flatMap(([previous, period]): Task | [] => {
+    const targets = getTargets(period);
+    if (targets.sequentialIops <= getTargets(previous).sequentialIops) return [];
+
+    const {date} = (months[period.start] as GrowthForecastMonth).fleet;
+    const params = {...targets, clusters: period.plan.scenario.clusters};
+    return {kind: "limit", id: "etcd-disk", deadline: withoutLeadTime(date), params};
+  });
 }
 
 function quotaTask({date, message}: GrowthForecast["quotaWarnings"][number]): Task {

@@ -8,8 +8,11 @@ import {toSentenceCase} from "../../common/text/sentence-case.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
+import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
-import {countHostsForAntiAffinity} from "../../model/evaluation/host-usage.js";
+import type {Design} from "../../model/design/design.js";
+import {countHostsForAntiAffinity, measureHosts} from "../../model/evaluation/host-usage.js";
+import type {PoolUtilization} from "../../model/evaluation/violations.js";
 import {resolveGrowth} from "../../model/fleet/calendar.js";
 import {MAX_WORKLOAD_CLUSTERS} from "../../model/fleet/capacity-search.js";
 import {findFirstOrderOrigin} from "../../model/plan/bom-plan.js";
@@ -144,9 +147,13 @@ function buildRows(
   const {bottleneck} = initial.within();
   const ofManagement = initial.within(limitKinds).bottleneck;
 
+  // Unless the user chose its size, a bare-metal node can use its whole server, which has a row of its own.
+  const {scenario, bill} = forecast.plan;
+  const fillsServer = ({lineId}: PoolUtilization) =>
+    usesBareMetalNodes(scenario) && !bill.find(({id}) => id === lineId)?.choice?.size;
   const isListed = ({id, pool}: ResourceUse) =>
     pool
-      ? pool.isChosen || (initial.keepsPools && pool.cluster !== null)
+      ? (pool.isChosen || initial.keepsPools) && !fillsServer(pool)
       : id !== SIZE_RESOURCE_ID || id === ofManagement?.id;
   const uses = resourceKinds.flatMap((kind) => listResourceUses(initial.planAt(clusters, kind), kind)).filter(isListed);
   const resources = new Map([...uses, ofManagement ?? [], bottleneck ?? []].flat().map((use) => [use.id, use]));
@@ -186,13 +193,19 @@ function buildRow(
   const hasForecast = months.length > 1;
   const hasCeiling = maxClusters < MAX_WORKLOAD_CLUSTERS;
 
-  const readAt = (clusters: number, hardware = initial) => {
+  const readAt = (clusters: number, hardware = initial, hosted?: Design["hosted"]) => {
     const plan = hardware.planAt(clusters, kind);
     // Evaluation may list a management cluster's size, or a pool that is missing, only beyond the ceiling.
     const isSize = id === SIZE_RESOURCE_ID || isPoolOfNextTier(resource, plan);
     const uses = isSize ? [resource] : listResourceUses(plan, kind).filter((use) => use.id === id);
     const use = uses.find(({scope}) => scope === bottleneck?.scope) ?? greatest(uses, ({utilization}) => utilization);
-    return use && readResource(use, plan, catalog);
+    const host =
+      hosted &&
+      use?.host &&
+      measureHosts({hosted, hosts: plan.constraints.hosts ?? []}).find(
+        ({region, resource}) => region === use.scope && resource === use.host?.resource
+      );
+    return use && readResource(host ? {...use, host} : use, plan, catalog);
   };
   // A resource that evaluation does not list for the current fleet is described at its ceiling.
   const getUnlistedUse = (clusters: number) =>
@@ -200,7 +213,9 @@ function buildRow(
       ? countHostsForAntiAffinity(initial.planAt(clusters, kind).design, bottleneck.host.region)
       : 0;
   const [loaded, atHorizon] = [months[usageMonth]?.fleet.clusters ?? 1, months.at(-1)?.fleet.clusters ?? 1];
-  const current = readAt(loaded, initialIn(usageMonth)) ?? {
+  // The capacity search resizes VMs for each fleet, but under the BOM's own fleet the hosts run the BOM's VMs.
+  const isBomFleet = usageMonth === (findFirstOrderOrigin(forecast.plan)?.month ?? 0);
+  const current = readAt(loaded, initialIn(usageMonth), isBomFleet ? forecast.plan.design.hosted : undefined) ?? {
     ...(readAt(maxClusters + 1) as ResourceReading),
     used: getUnlistedUse(loaded)
   };

@@ -63,7 +63,7 @@ export interface GrowthForecast extends Ledger {
   readonly catalog: Catalog;
   readonly periodsFrom: Periods["periodsFrom"];
   readonly payments: readonly PaymentTotalsForPeriod[];
-  /** The servers and commitments that the user has at the start. */
+  /** The servers and commitments that the user has in month 0. */
   readonly ownedLots: readonly Lot[];
   /** The servers and commitments that are held after the first order. */
   readonly firstLots: readonly Lot[];

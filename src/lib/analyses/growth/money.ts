@@ -159,7 +159,7 @@ const sumUsdOfOneTimeItems = (orders: readonly OrderItem[]): number =>
   roundToNearestCent(sum(orders, ({kind, upfront}) => (kind === "one-time" ? upfront : 0)));
 
 /** Lists the servers, drives and hosts in the first order that the BOM does not price. */
-export function listHardwareBoughtForGrowth({plan, orders}: Pick<Ledger, "plan" | "orders">): OrderItem[] {
+function listHardwareBoughtForGrowth({plan, orders}: Pick<Ledger, "plan" | "orders">): OrderItem[] {
   return orders.flatMap((item) => {
     if (item.month || (item.kind !== "server" && item.kind !== "drives")) return [];
     const planned = plan.cost?.hosts.find(({region}) => region === item.region);

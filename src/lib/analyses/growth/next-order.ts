@@ -66,9 +66,9 @@ export function describeNextOrder(forecast: GrowthForecast, isAddition = false):
   const next = orders.find(({isDue}) => !isDue);
   const now = summarizeOrder(due.flatMap(({items}) => items));
   if (!now.length) {
-    // Controller flags and quota reviews are routine. Every other action prevents a shortage.
+    // Controller flags, quota reviews and disk checks are routine. Every other action prevents a shortage.
     const action = buildActionPlan(forecast, forecast.catalog).find(
-      ({kind, reason}) => reason || (kind !== "flags" && kind !== "quota")
+      ({kind, reason}) => reason || !["flags", "quota", "limit"].includes(kind)
     );
     if (action && (!next || action.date < next.deadline))
       return `${action.what} ${lowerFirst(formatActionDeadline(action, forecast.growth.today))}`;

@@ -62,13 +62,7 @@ export type DeepNarrowModelValues<T, Kind extends ModelValue> = [ModelValue] ext
     : {[K in keyof T]: DeepNarrowModelValues<T[K], Kind>};
 
 type Leaf =
-  | string
-  | number
-  | boolean
-  | null
-  | undefined
-  | ReadonlyMap<unknown, unknown>
-  | ((...args: never[]) => unknown);
+  string | number | boolean | null | undefined | ReadonlyMap<unknown, unknown> | ((...args: never[]) => unknown);
 
 /** An input to a formula: either a single value or an uncertain value with low and high bounds. */
 export type Operand = ModelValue | LowLikelyHigh<ModelValue> | LowPlanHigh<ModelValue>;

@@ -21,6 +21,7 @@ export const generatedProviderMetadata = {
 } as const;
 export type MessageId =
   | "accuracy"
+  | "action/etcd-disk"
   | "action/etcd-quota"
   | "action/flags"
   | "action/installer-flags"
@@ -564,6 +565,7 @@ export type MessageId =
   | "quote/unknown-cores"
   | "read"
   | "reason/coverage"
+  | "reason/etcd-disk"
   | "reason/flags"
   | "reason/grows"
   | "reason/late"
@@ -754,6 +756,7 @@ export type MessageId =
   | "tier/fleet-off"
   | "tier/guide"
   | "tier/included"
+  | "tier/kept"
   | "tier/managed"
   | "tier/metrics"
   | "tier/metrics-off"

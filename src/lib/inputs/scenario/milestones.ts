@@ -16,10 +16,9 @@ import {scenarioFields} from "./fields.js";
 
 /** Parsed milestones with any notes about their table, or an error message such as "row 2: date must be ...". */
 export type MilestonesParseResult =
-  | {readonly milestones: readonly FleetSizeMilestone[]; readonly notes?: readonly string[]}
-  | {readonly problem: string};
+  {readonly milestones: readonly FleetSizeMilestone[]; readonly notes?: readonly string[]} | {readonly problem: string};
 
-export const MAX_MILESTONES = scenarioFields.milestones.maxItems;
+const MAX_MILESTONES = scenarioFields.milestones.maxItems;
 
 export const milestoneColumns = ["date", "clusters", "machines"] as const;
 

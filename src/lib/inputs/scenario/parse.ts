@@ -42,8 +42,7 @@ import {decodeRecord} from "./record-shape.js";
  * number, `nearest` is the closest valid value.
  */
 export type FieldValidationResult =
-  | {readonly value: unknown; readonly warning?: string}
-  | {readonly problem: string; readonly nearest?: number};
+  {readonly value: unknown; readonly warning?: string} | {readonly problem: string; readonly nearest?: number};
 
 /**
  * Where a field's text came from: a URL (written by a program), an input box (typed by a person) or a flag (either).

@@ -176,6 +176,26 @@ function countSeriesPerNode(
     {replicas}${context.rule("prometheus-replicas")} × {total series}${series} / {nodes}${nodes.plan}`;
 }
 
+/**
+ * Counts the nodes of a pool that write metrics or logs at the same time. Any shared worker must be able to run
+ * Prometheus or the log store, but only a few do.
+ */
+export function countWritingNodes(
+  {role, nodes}: BomLineHardware,
+  rows: readonly BomLineHardware[],
+  demand: TraceableManagementClusterDemand,
+  context: ClusterContext
+): ModelValue {
+  if (role === "observability") return nodes.plan;
+  if (role !== findPrometheusNodeRole(rows))
+    return createValueCitingScenarioField("platform", "Log stores", "nodes", 1);
+
+  const series = demand.series.likely;
+  return figure("Nodes that run Prometheus", "nodes")`
+    min({nodes}${nodes.plan}, {replicas}${context.rule("prometheus-replicas")}
+    × round({total series}${series} / {series per instance}${estimateSeriesPerInstance(series, context).likely}))`;
+}
+
 const writeMetrics = [
   ["write-iops", "iops", "IOPS"],
   ["write-throughput", "writeMBps", "MB/s"],

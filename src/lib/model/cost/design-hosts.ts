@@ -59,7 +59,7 @@ function describeVms(line: PlanBomLine, pricing: PricingContext, serverModel: st
     setting: getHostCapacityAndOvercommit(pricing, computeHostCapacityAndWatts(pricing, serverModel)),
     rounded: serverModel === undefined ? undefined : pickBomLineHardwareNeeds(roundUpToVmSizes(line, pricing))
   }));
-  const {count, vcpu, memoryGiB, disk, systemDisk} = machines;
+  const {count, vcpu, memoryGiB} = machines;
   const ordered = {vcpu: vcpu.plan, diskGiB: computeDiskPerVmGiB(machines), isOwned: isOwnedPool(line)};
   // New servers are packed exactly as they are when they are priced.
   if (rounded) return {...convertBomLineToVmGroup(rounded, "plan", setting), ...ordered};
@@ -70,7 +70,7 @@ function describeVms(line: PlanBomLine, pricing: PricingContext, serverModel: st
     count: count.plan,
     cores: convertVcpuToCores(line, vcpu.plan, setting.overcommit),
     memoryGiB: memoryGiB.plan,
-    diskGB: GB_PER_GIB * ((disk?.sizeGiB.plan ?? 0) + (systemDisk?.sizeGiB ?? 0)),
+    diskGB: GB_PER_GIB * ordered.diskGiB,
     drivesGB: 0,
     iops: 0,
     ...ordered

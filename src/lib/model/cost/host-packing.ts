@@ -34,6 +34,7 @@ import {
 } from "../nodes/bin-packing.js";
 import type {ServerPlacementRules} from "../nodes/server-packing.js";
 import {getZonesToSurvive} from "../nodes/zone-failure.js";
+import {formatOrderableDiskExpression} from "./disk-size.js";
 import {getBootDiskGB} from "./instances.js";
 import {toAnonymousMachines} from "./price-cache.js";
 import {
@@ -292,7 +293,9 @@ const GIB_STEP = 4;
 export function roundUpToVmSizes(line: TraceableBomLine, pricing: PricingContext): TraceableBomLine {
   if (isObjectStorageBomLine(line)) return convertObjectStorageToHostDiskGB(line);
 
-  const {vcpu, memoryGiB, storageGB} = computeVmSizes(line, pricing);
+  const {vcpu, memoryGiB, storageGB: requiredGB} = computeVmSizes(line, pricing);
+  const storageGB =
+    pricing.scenario.hosts === "new" ? figure("Disk per VM", "GB", orderedDiskFormula, requiredGB) : requiredGB;
   const count = getNodeOrInstanceCount(line);
   const total = {
     vcpu: figure("Total vCPU", "vCPU", productFormula, count, vcpu),
@@ -300,10 +303,13 @@ export function roundUpToVmSizes(line: TraceableBomLine, pricing: PricingContext
     storageGB:
       storageGB === line.storageGB
         ? line.total.storageGB
-        : figure("Total boot disk size", "GB", productFormula, count, storageGB)
+        : figure("Total disk size", "GB", productFormula, count, storageGB)
   };
   return {...line, vcpu, memoryGiB, storageGB, total};
 }
+
+/** New servers must hold the disks as the BOM lists them, which is more than they require. */
+const orderedDiskFormula = formula(`${formatOrderableDiskExpression("ceil({required} GB in GiB)")} GiB in GB`);
 
 /** Returns the size of one VM of a BOM line. A VM without data still has a boot disk. */
 export function computeVmSizes(
@@ -321,7 +327,7 @@ export function computeVmSizes(
 /**
  * Returns an object storage BOM line with `storageGB` set to the host disk space it needs. Other lines are unchanged.
  */
-export function convertObjectStorageToHostDiskGB(line: TraceableBomLine): TraceableBomLine {
+function convertObjectStorageToHostDiskGB(line: TraceableBomLine): TraceableBomLine {
   const {objectTB, total} = line;
   if (!objectTB) return line;
 

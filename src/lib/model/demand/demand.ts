@@ -137,10 +137,7 @@ export type FleetDemand = Readonly<Record<FleetAggregatedLoadMetricKey, LowLikel
 
 /** The demand fields that are computed on first access, because node sizing does not need them. */
 type LazyDemandKey =
-  | keyof ControllerReconcileAndApiLoad
-  | keyof ProvisioningTimeAndIpAddresses
-  | keyof ThanosStorageDemand
-  | "shards";
+  keyof ControllerReconcileAndApiLoad | keyof ProvisioningTimeAndIpAddresses | keyof ThanosStorageDemand | "shards";
 
 /**
  * Estimates the load on one management cluster from the workload clusters and machines that it manages.

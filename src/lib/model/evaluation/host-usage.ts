@@ -31,13 +31,15 @@ export interface HostUtilization {
   readonly resource: "vcpu" | "memoryGiB" | "storageGB" | "objectTB" | "hosts" | "servers";
   readonly used: number;
   readonly capacity: number;
+  /** The same use in physical cores. Unlike vCPU, their capacity does not change with the mix of overcommit ratios. */
+  readonly cores?: {readonly used: number; readonly capacity: number};
   /** If the totals are enough but the VMs cannot be packed, this is true for the fullest resource. */
   readonly isExceeded: boolean;
   /** Whether the hosts are new servers that the user chose. */
   readonly isChosen?: boolean;
 }
 
-type Amounts = Pick<HostUtilization, "resource" | "used" | "capacity">;
+type Amounts = Pick<HostUtilization, "resource" | "used" | "capacity" | "cores">;
 type Usage = Omit<HostUtilization, "region">;
 
 export const computeHostUtilization = ({used, capacity}: Amounts): number => used / (capacity || 1e-9);
@@ -118,8 +120,9 @@ const toVcpu = (cores: number, load: HostedLoad): number =>
 function compareTotals(load: HostedLoad, sizes: readonly IdenticalHostGroup[], extraDiskGB = 0): Amounts[] {
   const total = (dimension: HostDimension) => sum(sizes, (size) => size.hosts * size[dimension]);
   const diskGB = Math.round(sumVmResource(load.vms, "diskGB") + extraDiskGB);
+  const cores = {used: sumVmResource(load.vms, "cores"), capacity: total("cores")};
   return [
-    {resource: "vcpu", used: sumVcpu(load), capacity: toVcpu(total("cores"), load)},
+    {resource: "vcpu", used: sumVcpu(load), capacity: toVcpu(cores.capacity, load), cores},
     {resource: "memoryGiB", used: sumVmResource(load.vms, "memoryGiB"), capacity: Math.floor(total("memoryGiB"))},
     {resource: "storageGB", used: diskGB, capacity: Math.floor(total("diskGB"))}
   ];

@@ -161,8 +161,9 @@ function compareWithPods(pool: NodePool, load: PoolLoad): PoolUsage[] {
 
 function compareWithPodSlots(pool: NodePool, {slots}: PoolLoad): PoolUsage[] {
   if (!slots) return [];
-  const required = slots.computeRequiredPerNode(getNodeOrInstanceCount(pool).plan);
-  return [compare(pool.role, "pods", toLikelyNumber(required), slots.perNode)];
+  const nodes = getNodeOrInstanceCount(pool).plan;
+  const usage = compare(pool.role, "pods", toLikelyNumber(slots.computeRequiredPerNode(nodes)), slots.perNode);
+  return [{...usage, pods: toLikelyNumber(slots.computeUsedPerNode(nodes))}];
 }
 
 /** Returns whether a pod needs a second node to move to. */

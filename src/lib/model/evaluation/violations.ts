@@ -47,6 +47,8 @@ export interface PoolUtilization {
    * each disk.
    */
   readonly required: number;
+  /** The pods on each node with one node down, without headroom. It is present if `resource` is "pods". */
+  readonly pods?: number;
   /** What the pool has, in the unit of `required`. */
   readonly available: number;
   /** The ratio of `required` to what the pool has. At 1, the pool is full but still has its headroom. */

@@ -40,8 +40,9 @@ export function countPodSlots(
   const daemonSets = onNodes.flatMap((component) => countComponentPods(component, clusters, context) ?? []);
   const staticPods = hasStaticPods ? [context.rule("control-plane-static-pods")] : [];
   const onEveryNode = [context.rule("network-pods-per-node"), ...daemonSets, ...staticPods];
+  const scheduled = sumValues("Pods to schedule", "pods", counts);
   const movable = figure("Pods to schedule, with headroom", "pods")`
-    {pods}${sumValues("Pods to schedule", "pods", counts)} / (1 − {headroom}${context.input("headroomPercent")}%)`;
+    {pods}${scheduled} / (1 − {headroom}${context.input("headroomPercent")}%)`;
   const terms = {
     perNode: sumValues("Pods on every node", "pods", onEveryNode),
     sharded: undefined,
@@ -51,6 +52,8 @@ export function countPodSlots(
   return {
     perNode,
     requiredNodes: countNodesForResource("Nodes required for pod slots", "pods", terms, perNode),
-    computeRequiredPerNode: (nodes: Operand) => computeLoadPerNode("Required pod slots per node", "pods", terms, nodes)
+    computeRequiredPerNode: (nodes: Operand) => computeLoadPerNode("Required pod slots per node", "pods", terms, nodes),
+    computeUsedPerNode: (nodes: Operand) =>
+      computeLoadPerNode("Pods per node", "pods", {...terms, movable: scheduled}, nodes)
   };
 }

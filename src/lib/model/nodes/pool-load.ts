@@ -37,6 +37,8 @@ export interface PodSlots {
   /** It is `undefined` if the pods that run on every node leave no slot. */
   readonly requiredNodes: Operand | undefined;
   readonly computeRequiredPerNode: (nodes: Operand) => Operand;
+  /** Like `computeRequiredPerNode`, but without headroom. */
+  readonly computeUsedPerNode: (nodes: Operand) => Operand;
 }
 
 /** What a node pool runs. */

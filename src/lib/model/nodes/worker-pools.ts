@@ -4,9 +4,11 @@
 import {maxFormula} from "../../common/engine/common-formulas.js";
 import type {Operand} from "../../common/engine/value.js";
 import {createValueCitingTableCell, figure} from "../../common/engine/value.js";
+import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
 import type {BomComponentRole} from "../../inputs/tiers/registry.js";
 import type {BomLineHardware, BomLineIdentity} from "../base/bill.js";
 import type {ClusterContext} from "../base/context.js";
+import type {CpuAndMemory} from "../base/resources.js";
 import type {TraceableManagementClusterDemand} from "../demand/demand.js";
 import {getPlatformWithEnabledComponents, PLATFORMS_FILE} from "../demand/platform.js";
 import {runsReceive} from "../demand/thanos-receive.js";
@@ -116,8 +118,15 @@ export function getWorkerPoolRules(
 
   const minNodes =
     platform.row.workers === null ? minimum.nodes : createValueCitingTableCell(PLATFORMS_FILE, platform.row, "workers");
-  return {minNodes, minSize: standardWorker, maxSize: standardWorker};
+  const largestWorker = usesBareMetalNodes(context.scenario) ? fillSmallestServer(standardWorker) : standardWorker;
+  return {minNodes, minSize: standardWorker, maxSize: largestWorker};
 }
+
+/** A bare-metal worker occupies a server, and even the smallest server holds two standard workers. */
+const fillSmallestServer = ({vcpu, memoryGiB}: CpuAndMemory): CpuAndMemory<Operand> => ({
+  vcpu: figure("Largest bare-metal worker: vCPU", "vCPU")`2 × {standard worker}${vcpu}`,
+  memoryGiB: figure("Largest bare-metal worker: RAM", "GiB")`2 × {standard worker}${memoryGiB}`
+});
 
 /** Gives each worker room for a Prometheus volume, and the smallest pool room for the platform's volumes. */
 function sizePlatformWorkerDisk(group: NodeGroupSizingInput, {minNodes}: WorkerPoolRules, {nodes}: PoolNodes): Operand {

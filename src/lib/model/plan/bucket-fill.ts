@@ -57,7 +57,7 @@ export const getBucketFill = memoize(({scenario, start}: GrowthForecastInputs, c
  *
  * @param fullTB the size of a full bucket for each month's fleet, starting with month 0
  */
-export function sumRetainedTB(fullTB: readonly number[], monthsLater: number, fill: BucketFillCurve): number {
+function sumRetainedTB(fullTB: readonly number[], monthsLater: number, fill: BucketFillCurve): number {
   const sizes = [...fill.history.map((share) => share * (fullTB[0] ?? 0)), ...fullTB];
   const oldest = sizes.length + monthsLater;
   const written = sum(sizes, (size, month) => size * (fill(oldest - month) - fill(oldest - month - 1)));
@@ -111,5 +111,9 @@ export function projectBucket(
 /** Returns the contents of a plan's bucket for other fleet sizes, in proportion to the fleet. */
 export function scaleBucket(plan: Plan): BucketContents | undefined {
   const kept = keepBucket(plan);
-  return kept && {...kept, currentShare: Math.min(1, kept.provisionedTB / getFullTB(plan))};
+  if (!kept) return undefined;
+
+  // A bucket that is still filling holds less for a smaller fleet.
+  const share = kept.provisionedTB / getFullTB(plan);
+  return share < 1 ? {...kept, provisionedTB: 0, currentShare: share} : {...kept, currentShare: 1};
 }

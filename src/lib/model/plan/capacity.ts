@@ -4,13 +4,15 @@
 // Only what is fixed can be full: limits, hosts, and pools that the user owns or chose. An automatic pool is enlarged
 // within those, unless the search keeps all pools.
 
-import {greatest, max, rollup, sort} from "d3-array";
+import {greatest, max, rollup, sort, sum} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
 import {defineLazyProperties} from "../../common/engine/value.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
-import type {BucketContents} from "../design/design.js";
+import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
+import type {BucketContents, Design} from "../design/design.js";
 import type {RegionHosts} from "../design/hosts.js";
 import {findServerModel} from "../design/hosts.js";
+import {findOversizedVm} from "../evaluation/host-usage.js";
 import {findCapacityByBisection, findCapacityByInterpolation, MAX_WORKLOAD_CLUSTERS} from "../fleet/capacity-search.js";
 import {evaluateFleet} from "../fleet/resolve-design.js";
 import {scaleScenarioToClusterCount} from "../placement/placement.js";
@@ -123,9 +125,38 @@ export function findCapacity(current: Plan, options: CapacityOptions = {}): Capa
   const listPoolUsesAsIs = memoize((clusters: number) =>
     evaluateFleet({...current.design, hosts: []}, scale(clusters), catalog).pools.map(toPoolUse)
   );
+  /** A bare-metal node can use its whole server, so its pool lasts until it needs another server or a larger one. */
+  const searchServers = (lineIds: readonly string[]): number => {
+    const selectPools = ({hosted}: Design) =>
+      hosted.map((load) => ({...load, vms: load.vms.filter(({id}) => lineIds.includes(id))}));
+    const countNodes = (design: Design) => sum(selectPools(design), ({vms}) => sum(vms, ({count}) => count));
+    const exceedsAt = (clusters: number) => {
+      const {design} = planHardware(clusters);
+      return (
+        countNodes(design) > countNodes(current.design) ||
+        current.design.hosts.some((hosts) => findOversizedVm({hosted: selectPools(design)}, hosts))
+      );
+    };
+
+    let fits = 0;
+    let next = start;
+    while (!exceedsAt(next)) {
+      if (next === MAX_WORKLOAD_CLUSTERS) return next;
+      [fits, next] = [next, Math.min(2 * next, MAX_WORKLOAD_CLUSTERS)];
+    }
+    return findCapacityByBisection(exceedsAt, {fits, exceeds: next});
+  };
   const ofPool = (lineIds: readonly string[]): PoolCapacity => {
     const isInPool = ({pool}: ResourceUse) => pool !== undefined && lineIds.includes(pool.lineId);
     const choices = current.bill.filter(({id}) => lineIds.includes(id)).map(({choice}) => choice);
+    if (usesBareMetalNodes(current.scenario) && !choices.some((choice) => choice?.size)) {
+      const clusters = searchServers(lineIds);
+      return {
+        clusters: clusters < MAX_WORKLOAD_CLUSTERS ? clusters : null,
+        isFixed: choices.some((choice) => choice?.count)
+      };
+    }
+
     // An automatic disk is enlarged in place, so the pool does not grow with it.
     const listNodeUses = (clusters: number) =>
       listPoolUsesAsIs(clusters).filter((use) => isInPool(use) && use.pool?.resource !== "storageGB");

@@ -210,7 +210,7 @@ function describeDesign(plan: Plan, last: GrowthForecastMonth, catalog: Catalog)
 }
 
 /** Explains the first month whose verdict rules a design out, or whose cost is incomplete. Returns "" if none does. */
-export function explainRejection(months: readonly CheckedMonth[], catalog: Catalog): string {
+function explainRejection(months: readonly CheckedMonth[], catalog: Catalog): string {
   const index = months.findIndex(({plan}) => !isWorkable(plan.evaluation.verdict) || plan.cost?.unpriced.length);
   const month = months[index];
   if (!month) return "";

@@ -2,7 +2,7 @@
 // offer changes the key figures by exactly the amounts that it showed.
 
 import {roundToCents} from "../../../common/engine/formula-compiler.js";
-import {formatUsdDelta} from "../../../common/text/format.js";
+import {formatCurrencyAmount, getDisplayCurrency} from "../../../common/text/currency.js";
 import {formatMessage} from "../../../inputs/catalog/messages.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../../inputs/scenario/fields.js";
@@ -18,7 +18,7 @@ export interface Offer extends Candidate {
   readonly label: string;
   /** What the user gains or gives up, such as "Requires arm64 images". It can be "". */
   readonly note: string;
-  /** The change in payments and in TCO, such as "+$37/month; +$1,500 in 3-year TCO". */
+  /** The change in payments and in TCO in the display currency, such as "+$37/month; +$1,500 in 3-year TCO". */
   readonly price: string;
   /** The increase in TCO, in whole USD. It is negative for a saving. */
   readonly addedUsd: number;
@@ -27,6 +27,9 @@ export interface Offer extends Candidate {
   /** Whether any cost changes by a dollar or more. */
   readonly changesCost: boolean;
 }
+
+/** An offer that buys hardware names the effect of later orders if it is more than this share of the TCO change. */
+const NOTABLE_LATER_SHARE = 0.25;
 
 /**
  * Prices `changes` against `input`. The caller adds the ID, the label and the note.
@@ -39,14 +42,21 @@ export function priceOffer(input: ScenarioInput, changes: ScenarioInput, catalog
   const design = assessDesign(applyChanges(input, changes), catalog, today);
 
   // Pages round each figure, so the difference between the rounded figures is the one that a user can check.
-  const subtract = (key: "upfront" | "monthly" | "tco") => Math.round(design[key]) - Math.round(current[key]);
-  const format = (usd: number) => usd !== 0 && formatUsdDelta(usd);
+  const currency = getDisplayCurrency(input);
+  const subtract = (key: "upfront" | "monthly" | "tco", rate = currency.rate) =>
+    Math.round(rate * design[key]) - Math.round(rate * current[key]);
+  const format = (amount: number) =>
+    amount !== 0 && `${amount > 0 ? "+" : ""}${formatCurrencyAmount(amount, currency)}`;
+
+  const [upfront, monthly, tco] = [subtract("upfront"), subtract("monthly"), subtract("tco")];
+  const later = tco - upfront - design.months * monthly;
   const prices = [
-    formatMessage(catalog, "offer/payments", {
-      upfront: format(subtract("upfront")),
-      monthly: format(subtract("monthly"))
-    }),
-    formatMessage(catalog, "offer/tco", {change: format(subtract("tco")), label: formatTcoLabel(design.months)})
+    formatMessage(catalog, "offer/payments", {upfront: format(upfront), monthly: format(monthly)}),
+    formatMessage(catalog, "offer/tco", {
+      change: format(tco),
+      label: formatTcoLabel(design.months),
+      later: upfront !== 0 && tco !== 0 && Math.abs(later) > NOTABLE_LATER_SHARE * Math.abs(tco) && format(later)
+    })
   ].filter(Boolean);
 
   return {
@@ -56,7 +66,7 @@ export function priceOffer(input: ScenarioInput, changes: ScenarioInput, catalog
     changes,
     design,
     price: prices.join("; ") || formatMessage(catalog, "offer/free"),
-    addedUsd: subtract("tco"),
+    addedUsd: subtract("tco", 1),
     amortizedChange: roundToCents(design.amortizedMonthly - current.amortizedMonthly),
     changesCost: prices.length > 0
   };

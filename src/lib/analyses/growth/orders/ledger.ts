@@ -146,8 +146,10 @@ export function addDates(item: UndatedItem, month: number, growth: GrowthForecas
 }
 
 /** Delays the management clusters and VMs that run on the first servers of their region until those arrive. */
-export function waitForServers(items: readonly OrderItem[]): OrderItem[] {
-  const first = items.filter(({kind, month, quantity}) => kind === "server" && month === 0 && quantity > 0);
+export function waitForServers(items: readonly OrderItem[], approved: readonly OrderItem[] = []): OrderItem[] {
+  const first = [...approved, ...items].filter(
+    ({kind, month, quantity}) => kind === "server" && month === 0 && quantity > 0
+  );
   const arrivals = new Map(first.map(({region, neededBy}) => [region, neededBy]));
 
   return items.map((item) => {

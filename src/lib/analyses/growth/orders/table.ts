@@ -23,7 +23,7 @@ import {
   type Product,
   roundQuantity
 } from "./item.js";
-import {addDates, listHoldings} from "./ledger.js";
+import {addDates, listHoldings, waitForServers} from "./ledger.js";
 import {listLicenseHoldings} from "./licenses.js";
 import {isItemOf, listPendingItems} from "./pending.js";
 import {listLotHoldings} from "./prepaid-items.js";
@@ -242,5 +242,6 @@ export function buildOrderSchedule(ledger: Ledger): OrderItem[] {
     listedUsd += sum(rest, (item) => item.monthly);
     return sort([...items, ...rest], ({month}) => month);
   });
-  return [...listPendingItems(ledger), ...planned];
+  const pending = listPendingItems(ledger);
+  return [...pending, ...waitForServers(planned, pending)];
 }

@@ -1,0 +1,173 @@
+// Checks that the sections of a page, and the sentences beside them, describe the same hardware and the same money.
+
+import {max, min, sum} from "d3-array";
+import {describe, expect, test} from "vitest";
+import {buildBom} from "../src/lib/analyses/bom/bom.js";
+import {describeEndpointCost} from "../src/lib/analyses/bom/endpoints.js";
+import {isHardwarePurchase, listPurchases} from "../src/lib/analyses/bom/purchases.js";
+import {listStorageRows} from "../src/lib/analyses/bom/storage.js";
+import {priceOffer} from "../src/lib/analyses/designs/offers/offer.js";
+import {buildActionPlan} from "../src/lib/analyses/growth/actions.js";
+import {forecastRemainingCapacity, listNearestResources} from "../src/lib/analyses/growth/capacity-table.js";
+import {forecastGrowth} from "../src/lib/analyses/growth/forecast.js";
+import {buildOrderSchedule} from "../src/lib/analyses/growth/orders/table.js";
+import {computeHostingCost} from "../src/lib/analyses/queries/hosting-cost.js";
+import {USD} from "../src/lib/common/text/currency.js";
+import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
+import {initialExampleScenario} from "../src/lib/inputs/scenario/scale-tiers.js";
+import {getCapacity} from "../src/lib/model/plan/capacity.js";
+import {plan} from "../src/lib/model/plan/plan.js";
+import {summarizeBomTiers} from "../src/lib/notices/tiers.js";
+import {buildHostingTable, describeHostingVerdict} from "../src/lib/outputs/hosting.js";
+import {getCatalog} from "./sizing-properties/fleets.js";
+import {serverCases} from "./support/agreement-cases.js";
+import {aws, onprem} from "./support/priced.js";
+
+const TODAY = "2026-12-30";
+const GB_PER_GIB = 2 ** 30 / 1e9;
+
+const forecast = (input: ScenarioInput) => forecastGrowth(input, getCatalog(input), TODAY);
+const findRow = (input: ScenarioInput, id: string) =>
+  listNearestResources(forecast(input)).find((row) => row.id === id) ?? expect.unreachable(`no row for ${id}`);
+
+describe.each(["small", "retailer", "approved", "corrected"] as const)("the servers of the %s plan", (name) => {
+  const {input} = serverCases[name]();
+  const {plan: planned} = forecast(input);
+  const {lines} = buildBom(planned);
+
+  test("hold the memory and the disks that the BOM lists", () => {
+    const diskGB = sum(lines, ({quantity, diskGiB, objectTB}) => quantity * diskGiB * GB_PER_GIB + 1_000 * objectTB);
+    // The BOM rounds object storage up to 0.1 TB.
+    const rounding = lines.some(({objectTB}) => objectTB) ? 100 : 1;
+
+    expect(findRow(input, "hosts/memoryGiB").used).toBe(sum(lines, ({quantity, memoryGiB}) => quantity * memoryGiB));
+    expect(Math.abs(findRow(input, "hosts/storageGB").used - diskGB)).toBeLessThan(rounding);
+  });
+
+  test("have one fullest resource on the Overview and in the BOM", () => {
+    const {used = 0, capacity = 1} = listPurchases(planned, onprem).find(isHardwarePurchase)?.fullest ?? {};
+    const rows = listNearestResources(forecast(input)).filter(({id}) => id.startsWith("hosts/"));
+    expect(Math.abs((max(rows, (row) => row.used / row.maximum) ?? 0) - used / capacity)).toBeLessThan(0.015);
+  });
+});
+
+describe("an approved plan whose servers have not arrived", () => {
+  const approved = serverCases.approved().input;
+  const corrected = serverCases.corrected().input;
+
+  test("has the same CPU capacity for any fleet", () => {
+    expect(findRow(corrected, "hosts/vcpu").capacity).toBe(findRow(approved, "hosts/vcpu").capacity);
+  });
+
+  test("adds no VM before the servers are delivered, 3 months after approval", () => {
+    const later = forecast(corrected);
+    const vms = buildOrderSchedule(later).filter(({kind, approval}) => kind === "vm" && !approval);
+    expect(min(vms, ({neededBy}) => neededBy)).toBe("2027-03-30");
+    expect(buildActionPlan(later, onprem).find(({what}) => what.endsWith("on your servers"))?.date).toBe("2027-03-30");
+  });
+
+  test("does not count the approved servers as a saving of a cloud", () => {
+    const options = [
+      {name: "New servers", book: "onprem", input: approved, isCurrent: true},
+      {name: "AWS", book: "aws", input: {...approved, priceBook: "aws", discountPercent: 60}, isCurrent: false}
+    ] as const;
+    const rows = options.map(({input, ...option}) => ({
+      ...option,
+      ...(computeHostingCost(forecast(input)) ?? expect.unreachable()),
+      moves: "",
+      commitment: undefined,
+      changes: {},
+      isLeading: true
+    }));
+    const table = buildHostingTable(rows, forecast(approved).growth.scenario, USD);
+    const [servers = 0, cloud = 0] = table.rows.map(({cash}) => sum(cash));
+
+    expect(describeHostingVerdict(table)).toMatch(/^AWS costs \$[\d,]+ less than new servers/);
+    expect(describeHostingVerdict(table)).toContain(
+      `$${(cloud - servers).toLocaleString("en-US")} more in new payments`
+    );
+  });
+});
+
+describe("bare metal", () => {
+  test.each(["bareMetal", "editedBareMetal"] as const)("runs out when its first pool does (%s)", (name) => {
+    const outlook = forecast(serverCases[name]().input);
+    const pools = outlook.plan.poolLoads.map(({lineIds}) => getCapacity(outlook.plan).ofPool(lineIds).clusters);
+    expect(min(pools)).toBe(forecastRemainingCapacity(outlook).enough);
+  });
+
+  test("fills 64 GiB servers before it adds workers", () => {
+    const {input} = serverCases.bareMetal();
+    const countWorkers = (scenario: ScenarioInput) => plan(scenario, onprem).bill.find(({role}) => role === "platform");
+    const {nodes, memoryGiB} = countWorkers(input) ?? expect.unreachable();
+
+    expect(memoryGiB.plan).toBeLessThanOrEqual(64);
+    expect(countWorkers({...input, pools: [`platform=${nodes.plan - 1}`]})?.memoryGiB.plan).toBeGreaterThan(64);
+  });
+
+  test("writes as much to disk on more workers", () => {
+    const sumWrites = (workers: number) => {
+      const planned = plan({...serverCases.bareMetal().input, pools: [`platform=${workers}`]}, onprem);
+      return sum(listStorageRows(planned, onprem), ({writeIops}) => writeIops);
+    };
+    expect(sumWrites(7)).toBe(sumWrites(4));
+  });
+});
+
+describe("the limits that a fleet reaches first", () => {
+  test("include the global tier", () => {
+    expect(findRow(initialExampleScenario, "machines/thanos").runsOut).not.toBeNull();
+  });
+
+  test("count pods without the headroom, which the usable amount leaves", () => {
+    const used = (headroomPercent: number) =>
+      findRow({clusters: 300, pools: ["platform=9:8x32"], headroomPercent}, "machines/platform");
+    expect(used(30)).toMatchObject({unit: "pods per node", used: used(10).used, maximum: 110});
+    expect(used(30).capacity).toBeLessThan(used(10).capacity);
+  });
+});
+
+describe("a sentence beside the BOM", () => {
+  test("does not call a tier needed if the plan leaves it out", () => {
+    const {plan: planned} = forecast({...initialExampleScenario, provider: "metal3"});
+    expect(summarizeBomTiers(planned, onprem).find(({id}) => id === "controllers")).toMatchObject({
+      isOn: false,
+      why: expect.stringContaining("would cost more")
+    });
+  });
+
+  test("announces the faster etcd disks of a later period", () => {
+    // etcd's hardware guide asks for 500 sequential IOPS under heavy load, and 100 MB/s for large clusters.
+    const steps = buildActionPlan(forecast({clusters: 60, sizedFor: "first-order"}), onprem);
+    expect(steps.filter(({what}) => what.includes("500 sequential IOPS and 100 MB/s"))).toHaveLength(1);
+  });
+
+  test("accounts for the part of a cloud control plane that is not instances or disks", () => {
+    const planned = plan({clusters: 300, provider: "aws"}, aws);
+    // One Network Load Balancer, and a NAT gateway with its address in each of three zones, for 730 hours.
+    const usd = Math.round(730 * (0.0225 + 3 * (0.045 + 0.005)));
+    expect(describeEndpointCost(planned, aws)).toContain(`$${usd}/month`);
+  });
+
+  test("prices an option in amounts that add up, in the display currency", () => {
+    const input = {...serverCases.retailer().input, currency: {EUR: 0.9}};
+    const {price} = priceOffer(input, {etcdNodes: "own"}, onprem, TODAY);
+    const [upfront = 0, monthly = 0, tco, later = 0] = Array.from(
+      price.matchAll(/([+−])€([\d,]+)/g),
+      ([, sign, digits = ""]) => (sign === "+" ? 1 : -1) * Number(digits.replaceAll(",", ""))
+    );
+    expect(upfront + 36 * monthly + later).toBe(tco);
+  });
+});
+
+test("a BOM in another currency adds up to the converted total", () => {
+  const planned = plan({clusters: 360, hosts: "new", centraliseMetrics: true}, onprem);
+  const usd = planned.cost?.month.plan ?? 0;
+
+  // These rates put the total within a few cents of a half, where rounding each line could tip it.
+  for (let cents = 40; cents <= 60; cents++) {
+    const rate = (1_409 + (cents + 0.3) / 100) / usd;
+    const {lines} = buildBom(planned, {currency: {code: "EUR", rate}});
+    expect(Math.round(sum(lines, ({amortized}) => Math.round(100 * amortized)) / 100)).toBe(cents < 50 ? 1_409 : 1_410);
+  }
+});
