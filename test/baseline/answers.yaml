@@ -35,6 +35,7 @@
           forGrowth: 0
         actions:
           - "Now: Reserve 44 vCPU, 176 GiB RAM and 1,020 GiB of disk (covers growth to December 2027). Today's 60 clusters already need this amount"
+          - "By December 2028: Confirm that each etcd disk sustains 1,200 IOPS, 500 sequential IOPS and 100 MB/s. The targets are higher for the 104 workload clusters of that purchase period"
         regionBlastRadius: 1
         redundancyGap: "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 81 min)."
         managedAfter:
@@ -106,6 +107,7 @@
           forGrowth: 0
         actions:
           - "Now: Reserve 88 vCPU, 352 GiB RAM and 2,040 GiB of disk (covers growth to December 2027). Today's 60 clusters already need this amount"
+          - "By December 2028: Confirm that each etcd disk sustains 1,200 IOPS, 500 sequential IOPS and 100 MB/s. The targets are higher for the 104 workload clusters of that purchase period"
         regionBlastRadius: 1
         redundancyGap: ""
         managedAfter:
@@ -575,7 +577,7 @@
         losses:
           site: No outage, but a shortfall of 8 vCPU at full load
           management-cluster: 350 clusters unmanaged, RTO 64 min; manual failover requires more hardware
-          region: 50% down; no spare capacity to take over
+          region: 50% down; no spare capacity to take over and rebuild the global tier
         lasts: at 2,001 clusters
         next: Next management cluster
         obstacle: ""
