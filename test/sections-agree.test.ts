@@ -93,7 +93,7 @@ describe("bare metal", () => {
   test.each(["bareMetal", "editedBareMetal"] as const)("runs out when its first pool does (%s)", (name) => {
     const outlook = forecast(serverCases[name]().input);
     const pools = outlook.plan.poolLoads.map(({lineIds}) => getCapacity(outlook.plan).ofPool(lineIds).clusters);
-    expect(min(pools)).toBe(forecastRemainingCapacity(outlook).enough);
+    expect(min(pools, (clusters) => clusters)).toBe(forecastRemainingCapacity(outlook).enough);
   });
 
   test("fills 64 GiB servers before it adds workers", () => {

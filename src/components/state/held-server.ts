@@ -1,9 +1,10 @@
 // Keeps the automatic server model while a slider moves. Choosing one means designing every purchase period, which is
 // too slow for each frame.
 
+import {weighsFailoverReserve} from "../../lib/model/plan/failover-count.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
-import {planBom} from "../../lib/model/plan/bom-plan.js";
+import {planBom, getTodaysPlan} from "../../lib/model/plan/bom-plan.js";
 import {outgrowsServers} from "../../lib/model/plan/periods.js";
 import {getServerModel, type Plan} from "../../lib/model/plan/plan.js";
 import {choosesServers} from "../../lib/notices/server-notices.js";
@@ -21,8 +22,13 @@ export function planOnHeldServer(input: ScenarioInput, catalog: Catalog, last: P
   if (!last || choosesServers(input) || !differsOnlyInSize(input, last.input)) return undefined;
 
   const serverModel = getServerModel(last.plan);
-  const planned = serverModel === undefined ? undefined : planBom(input, catalog, {serverModel});
-  return planned && !outgrowsServers(planned) ? planned : undefined;
+  if (serverModel === undefined) return undefined;
+
+  // Whether more management clusters on smaller servers cost less is part of the same choice.
+  const {scenario, constraints} = getTodaysPlan(last.plan);
+  const skipsHubSplit = !constraints.minCounts && !weighsFailoverReserve(scenario);
+  const planned = planBom(input, catalog, {serverModel, skipsHubSplit});
+  return outgrowsServers(planned) ? undefined : planned;
 }
 
 function differsOnlyInSize(a: ScenarioInput, b: ScenarioInput): boolean {

@@ -60,6 +60,8 @@ export interface DesignConstraints {
   readonly keeps?: "all" | "fixed";
   /** Whether `deployed` is not built yet, so that a pool can be replaced by a smaller one. */
   readonly isDraft?: boolean;
+  /** Whether to skip pricing more management clusters on smaller servers, as while a slider moves. */
+  readonly skipsHubSplit?: boolean;
   /** The BOM of the draft in `deployed`, with formulas for an explanation to cite. */
   readonly tracedDraft?: readonly TraceableBomLine[] | undefined;
   /** Whether the fleet has finished growing, so that servers are chosen for it alone. */

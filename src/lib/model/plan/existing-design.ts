@@ -53,6 +53,10 @@ export function listInstalledHosts({scenario, design}: Plan): ListedHosts[] {
 /** Returns the hosts that exist before anything is ordered, with the servers and reservations that the user has. */
 export const listOwnedHosts = memoize((planned: Plan): RegionHosts[] => {
   const {scenario, design} = planned;
+  // Reading the required servers prices the plan, which a first order does not need.
+  const ownsNothing = !getOwnedHardware(scenario) && !hasExistingHostInventory(scenario);
+  if (ownsNothing && !listOwnedServers(scenario).length) return [];
+
   const [required] = design.hosts;
   if (required?.kind === "servers") {
     const pricing = createPricingContext(scenario, getPlanOrigin(planned).catalog) as PricingContext;

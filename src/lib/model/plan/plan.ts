@@ -69,7 +69,8 @@ export function buildTraceablePlan(
 ): TraceablePlan {
   const catalog = applyOverrides(tables, input);
   const scenario = completeScenario(input, catalog);
-  const minCounts = given.deployed || given.placement || given.minCounts ? undefined : findHubCounts(scenario, catalog);
+  const hasCounts = given.deployed || given.placement || given.minCounts || given.skipsHubSplit;
+  const minCounts = hasCounts ? undefined : findHubCounts(scenario, catalog);
   const constraints = minCounts ? {...given, minCounts} : given;
 
   const resolved = resolveDesign(scenario, catalog, constraints);
