@@ -69,6 +69,20 @@ describe("the Cost page", () => {
     expect(problems).toEqual([]);
   });
 
+  test("keeps what a monthly commitment owes after the horizon out of the last year", async () => {
+    const {page} = await visit("pages/cost?clusters=600&growthPercent=30&provider=gcp&basis=demand", {folded: true});
+    await waitUntilStable(page);
+    const table = await readTableAmounts(page, "On demand vs. commitments");
+    const [years, [owed = 0, tco]] = [
+      table["3-year commitment"]?.slice(3, 6),
+      table["3-year commitment"]?.slice(6) ?? []
+    ];
+
+    expect(owed).toBeGreaterThan(0);
+    expect(sum(years ?? []) + owed).toBe(tco);
+    expect(years?.[2]).toBeLessThan(table["On demand"]?.[5] ?? 0);
+  });
+
   test("shows the TCO listed for a 3-year commitment after the user selects that commitment", async () => {
     const {page, problems} = await visit(`pages/cost${eks}`, {folded: true});
     await waitUntilStable(page);

@@ -1,6 +1,6 @@
 // Compares on-demand prices with each commitment, per year and over the planning horizon.
 
-import {roundAnnualCosts} from "../../lib/analyses/growth/annual-cost.js";
+import {roundAnnualCosts, subtractYearlyCosts} from "../../lib/analyses/growth/annual-cost.js";
 import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatList, formatPercent, upperFirst} from "../../lib/common/text/format.js";
 import {formatVariant} from "../../lib/inputs/catalog/messages.js";
@@ -24,22 +24,22 @@ export function renderCommitmentComparisonSection(
   const onDemandTco = roundAnnualCosts(onDemand, currency).tco.total;
   const lines = options.map((option) => {
     const {commitment, money} = option;
-    const {tco} = roundAnnualCosts(option, currency);
+    const {tco, owed} = roundAnnualCosts(option, currency);
     const initialAmounts = [money.atStart, money.eachMonth, money.amortizedMonthly].map((usd) =>
       Math.round(usd * currency.rate)
     );
-    const owed = Math.round((money.owedAfterward ?? 0) * currency.rate);
     return {
       commitment,
       name: upperFirst(cloudCommitmentTermLabels[commitment]),
-      amounts: [...initialAmounts, ...tco.years, tco.total],
-      owed,
+      amounts: [...initialAmounts, ...subtractYearlyCosts(tco, owed).years],
+      owed: owed.total,
+      tco: tco.total,
       savings: onDemandTco - tco.total
     };
   });
   const showsOwed = lines.some(({owed}) => owed > 0);
 
-  const rows = lines.map(({commitment, name, amounts, savings}): MoneyTableRow => {
+  const rows = lines.map(({commitment, name, amounts, owed, tco, savings}): MoneyTableRow => {
     const isSelected = commitment === plan.scenario.commitment;
     const select = createScenarioChangeButton(
       "Select",
@@ -50,7 +50,7 @@ export function renderCommitmentComparisonSection(
     return {
       label: name,
       cells: [
-        ...amounts.map((amount) => formatMoneyOrDash(amount, currency)),
+        ...[...amounts, ...(showsOwed ? [owed] : []), tco].map((amount) => formatMoneyOrDash(amount, currency)),
         savings ? `${formatCurrencyAmount(savings, currency)} (${formatPercent(savings / onDemandTco)})` : "–",
         isSelected ? el("span", "tag", "This plan") : select
       ],
@@ -63,14 +63,15 @@ export function renderCommitmentComparisonSection(
     "Upfront",
     "Monthly",
     "Amortized monthly",
-    ...onDemand.years.map(({name}) => `${name} total`),
-    formatTcoLabel(onDemand.money.months)
+    ...onDemand.years.map(({name}) => `${name} total`)
   ];
+  const tcoHeading = formatTcoLabel(onDemand.money.months);
   const owedHeading = showsOwed ? ["Owed afterward"] : [];
-  const csvHeadings = [...headings, "Savings", ...owedHeading];
-  const csvRows = lines.map(({name, amounts, owed, savings}) => [
+  const csvHeadings = [...headings, tcoHeading, "Savings", ...owedHeading];
+  const csvRows = lines.map(({name, amounts, owed, tco, savings}) => [
     name,
     ...amounts,
+    tco,
     savings,
     ...(showsOwed ? [owed] : [])
   ]);
@@ -84,7 +85,7 @@ export function renderCommitmentComparisonSection(
       el("small", "", describeCommitmentKind(result)),
       el("span", "actions", createTableCsvExportButton(result, "commitments", csvHeadings, csvRows))
     ),
-    renderMoneyTable("On demand vs. commitments", [...headings, "Savings", ""], rows),
+    renderMoneyTable("On demand vs. commitments", [...headings, ...owedHeading, tcoHeading, "Savings", ""], rows),
     el("p", "footnote", "Commitments cover only instances. ", describePrepayments(result))
   );
 }

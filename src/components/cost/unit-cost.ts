@@ -1,6 +1,8 @@
 // Renders the average cost per workload cluster and per machine.
 
 import {formatCurrencyWithDecimals} from "../../lib/common/text/currency.js";
+import {formatNumber} from "../../lib/common/text/format.js";
+import {isSizedForGrowth} from "../../lib/model/plan/bom-plan.js";
 import {hasAmortizedCost} from "../../lib/notices/headline.js";
 import {el} from "../dom.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
@@ -14,7 +16,7 @@ export function renderUnitCostTable({plan, currency}: PlanRenderContext): HTMLEl
   const isAmortized = hasAmortizedCost(cost);
   const formatWithCents = (usd: number) => formatCurrencyWithDecimals(usd * currency.rate, currency);
   const average = (label: string, count: number, field: "perCluster" | "perMachine"): MoneyTableRow => ({
-    label,
+    label: isSizedForGrowth(plan) ? `${label}, with ${formatNumber(count)}` : label,
     cells: [
       ...(isAmortized ? [formatWithCents(cost.eachMonth.plan / count)] : []),
       renderExplainableNumber(cost[field].plan, `cost.${field}.plan`, formatWithCents)

@@ -220,7 +220,12 @@ function renderCosts({opening, periods, money, approved}: OrdersForecast, curren
       ),
     renderMonthly("Monthly (OpEx)", ({monthly}) => monthly),
     renderMonthly("Data transfer", ({transfer}) => transfer, "Billed by use, on average", "part"),
-    renderMonthly("Metrics storage", ({metered, transfer}) => metered - transfer, "Billed by use, on average", "part"),
+    renderMonthly(
+      "Metrics storage",
+      ({metered, transfer}) => metered - transfer,
+      "Billed by use; a new bucket starts empty",
+      "part"
+    ),
     money?.earlierPurchases
       ? renderMonthly("Remaining value per month", ({depreciation}) => depreciation, "Of what you have or approved")
       : renderMonthly("Depreciation per month", ({depreciation}) => depreciation),

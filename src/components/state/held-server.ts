@@ -1,10 +1,10 @@
 // Keeps the automatic server model while a slider moves. Choosing one means designing every purchase period, which is
 // too slow for each frame.
 
-import {weighsFailoverReserve} from "../../lib/model/plan/failover-count.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
-import {planBom, getTodaysPlan} from "../../lib/model/plan/bom-plan.js";
+import {getTodaysPlan, planBom} from "../../lib/model/plan/bom-plan.js";
+import {weighsFailoverReserve} from "../../lib/model/plan/failover-count.js";
 import {outgrowsServers} from "../../lib/model/plan/periods.js";
 import {getServerModel, type Plan} from "../../lib/model/plan/plan.js";
 import {choosesServers} from "../../lib/notices/server-notices.js";

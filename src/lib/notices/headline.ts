@@ -184,6 +184,7 @@ export function describeAmortizedCost({cost, scenario}: Pick<Plan, "cost" | "sce
       isOnHosts: getHostingPriceBookId(scenario) === "onprem",
       months: hasAmortizedCost(cost) && getHostingTermMonths(scenario, catalog.prices),
       usd: Math.round(month.plan),
+      clusters: scenario.clusters,
       each: perCluster.plan < 10 ? formatTwoDecimals(perCluster.plan) : Math.round(perCluster.plan)
     }),
     largest &&

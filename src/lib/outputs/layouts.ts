@@ -16,7 +16,7 @@ import {formatTcoLabel, roundPreservingTotal} from "../model/cost/cost.js";
 export const hasPrice = ({isCurrent, offer}: PricedLayout): boolean => isCurrent || !offer.design.fault;
 
 export const listLabels = ({isRecommended, isLowestCost}: PricedLayout): string[] =>
-  [isRecommended && "Recommended", isLowestCost && "Lowest cost"].flatMap((label) => label || []);
+  [isRecommended && "Recommended", isLowestCost && "Cheapest layout"].flatMap((label) => label || []);
 
 export const listUsedParts = (rows: readonly PricedLayout[]): typeof costParts =>
   costParts.filter(({id}) => rows.some(({offer}) => offer.design.tcoParts[id]));

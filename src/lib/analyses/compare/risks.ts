@@ -79,9 +79,9 @@ function listDesignRisks(planned: Plan, forecast: GrowthForecast): string[] {
 }
 
 /** Measures how much the forecast changes the monthly cost by the planning horizon. */
-function assessGrowth({current, months, catalog}: GrowthForecast): Assumption {
+function assessGrowth({plan, months, catalog}: GrowthForecast): Assumption {
   const last = months.at(-1);
-  const change = (last?.period.plan.cost?.month.plan ?? 0) - (current.cost?.month.plan ?? 0);
+  const change = (last?.period.plan.cost?.month.plan ?? 0) - (plan.cost?.month.plan ?? 0);
   const text = formatMessage(catalog, "memo-risk/growth", {
     clusters: last?.fleet.clusters,
     date: last && formatForecastDate(last.fleet.date),

@@ -198,7 +198,7 @@ function describeScope({scenario, months, catalog}: Fleet): string {
     regions: regions.length > 1 && regions.length,
     providers: formatFleetProviders(scenario),
     later: last.clusters !== clusters && last.clusters,
-    date: formatForecastDate(last.date),
+    date: formatForecastDate((months.find((month) => month.clusters === last.clusters) ?? last).date),
     terms:
       listFleetPriceBookIds(scenario).some((id) => id !== "onprem") && lowerFirst(cloudCommitmentTermLabels[commitment])
   });

@@ -318,6 +318,7 @@ function orderTasks(month: number, forecast: GrowthForecast): Task[] {
       month > 0 && getServerModel(plan) !== getServerModel((months[month - 1] as GrowthForecastMonth).period.plan);
     const lacksEndDate = month > 0 || (hostKind === "servers" && !shared.until);
     const notes = [
+      month > 0 && shortage && shortage.month > month + 1 && formatMessage(catalog, "reason/period", shared),
       replacesServers && formatMessage(catalog, "reason/replacement"),
       lacksEndDate && describeCoverage(fleet, lastCovered.fleet, catalog)
     ];

@@ -574,6 +574,7 @@ export type MessageId =
   | "reason/nodes"
   | "reason/objects"
   | "reason/order"
+  | "reason/period"
   | "reason/pool-outgrown"
   | "reason/quota"
   | "reason/quota-ahead"
