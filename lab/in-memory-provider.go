@@ -35,6 +35,8 @@ import (
 	"sigs.k8s.io/cluster-api/test/infrastructure/docker/webhooks"
 	cloudv1 "sigs.k8s.io/cluster-api/test/infrastructure/inmemory/pkg/cloud/api/v1alpha1"
 	inmemoryruntime "sigs.k8s.io/cluster-api/test/infrastructure/inmemory/pkg/runtime"
+	inmemoryclient "sigs.k8s.io/cluster-api/test/infrastructure/inmemory/pkg/runtime/client"
+	"sigs.k8s.io/cluster-api/test/infrastructure/inmemory/pkg/runtime/resourcegroup"
 	inmemoryserver "sigs.k8s.io/cluster-api/test/infrastructure/inmemory/pkg/server"
 )
 
@@ -136,8 +138,8 @@ func addReconcilers(ctx context.Context, manager ctrl.Manager) error {
 		return err
 	}
 	return (&controllers.DevMachineReconciler{
-		Client: manager.GetClient(), ContainerRuntime: docker, InMemoryManager: cloud, APIServerMux: servers,
-		ClusterCache: clusters,
+		Client: manager.GetClient(), ContainerRuntime: docker, InMemoryManager: fixedEtcdIDCloud{cloud},
+		APIServerMux: servers, ClusterCache: clusters,
 	}).SetupWithManager(ctx, manager, options)
 }
 
@@ -157,6 +159,30 @@ func startCloud(ctx context.Context) (inmemoryruntime.Manager, *inmemoryserver.W
 		DebugPort: first, MinPort: first + 1, MaxPort: first + int32(*ports) - 1,
 	})
 	return cloud, servers, err
+}
+
+// fixedEtcdIDCloud gives every etcd member the same cluster ID. Upstream draws a random ID for a member that finds no
+// other. The members of a copied cluster are restored concurrently, so two could draw one, and the cluster would never
+// become available.
+type fixedEtcdIDCloud struct{ inmemoryruntime.Manager }
+
+type fixedEtcdIDGroup struct{ resourcegroup.ResourceGroup }
+
+type fixedEtcdIDClient struct{ inmemoryclient.Client }
+
+func (c fixedEtcdIDCloud) GetResourceGroup(name string) resourcegroup.ResourceGroup {
+	return fixedEtcdIDGroup{c.Manager.GetResourceGroup(name)}
+}
+
+func (g fixedEtcdIDGroup) GetClient() inmemoryclient.Client {
+	return fixedEtcdIDClient{g.ResourceGroup.GetClient()}
+}
+
+func (c fixedEtcdIDClient) Create(ctx context.Context, object client.Object) error {
+	if annotations := object.GetAnnotations(); annotations[cloudv1.EtcdClusterIDAnnotationName] != "" {
+		annotations[cloudv1.EtcdClusterIDAnnotationName] = "1"
+	}
+	return c.Client.Create(ctx, object)
 }
 
 func schemeOf(additions ...func(*runtime.Scheme) error) (*runtime.Scheme, error) {
