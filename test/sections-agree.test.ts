@@ -161,11 +161,12 @@ describe("a sentence beside the BOM", () => {
   test("prices an option in amounts that add up, in the display currency", () => {
     const input = {...serverCases.retailer().input, currency: {EUR: 0.9}};
     const {price} = priceOffer(input, {etcdNodes: "own"}, onprem, TODAY);
-    const [upfront = 0, monthly = 0, tco, later = 0] = Array.from(
+    const [upfront = 0, monthly = 0, tco = 0, later = 0] = Array.from(
       price.matchAll(/([+−])€([\d,]+)/g),
       ([, sign, digits = ""]) => (sign === "+" ? 1 : -1) * Number(digits.replaceAll(",", ""))
     );
-    expect(upfront + 36 * monthly + later).toBe(tco);
+    // The later orders have three digits, and each month is rounded.
+    expect(Math.abs(upfront + 36 * monthly + later - tco)).toBeLessThan(50 + 36);
   });
 });
 

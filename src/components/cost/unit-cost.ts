@@ -1,7 +1,7 @@
 // Renders the average cost per workload cluster and per machine.
 
 import {formatCurrencyWithDecimals} from "../../lib/common/text/currency.js";
-import {formatNumber} from "../../lib/common/text/format.js";
+import {formatCount} from "../../lib/common/text/format.js";
 import {isSizedForGrowth} from "../../lib/model/plan/bom-plan.js";
 import {hasAmortizedCost} from "../../lib/notices/headline.js";
 import {el} from "../dom.js";
@@ -15,16 +15,16 @@ export function renderUnitCostTable({plan, currency}: PlanRenderContext): HTMLEl
 
   const isAmortized = hasAmortizedCost(cost);
   const formatWithCents = (usd: number) => formatCurrencyWithDecimals(usd * currency.rate, currency);
-  const average = (label: string, count: number, field: "perCluster" | "perMachine"): MoneyTableRow => ({
-    label: isSizedForGrowth(plan) ? `${label}, with ${formatNumber(count)}` : label,
+  const average = (noun: string, count: number, field: "perCluster" | "perMachine"): MoneyTableRow => ({
+    label: isSizedForGrowth(plan) ? `Average across ${formatCount(count, `${noun}s`)}` : `Average per ${noun}`,
     cells: [
       ...(isAmortized ? [formatWithCents(cost.eachMonth.plan / count)] : []),
       renderExplainableNumber(cost[field].plan, `cost.${field}.plan`, formatWithCents)
     ]
   });
   const rows = [
-    average("Average per workload cluster", scenario.clusters, "perCluster"),
-    average("Average per machine", scenario.machines, "perMachine")
+    average("workload cluster", scenario.clusters, "perCluster"),
+    average("machine", scenario.machines, "perMachine")
   ];
 
   return renderMoneyTable(

@@ -189,8 +189,10 @@ export function listHostingNotes({rows, scenario, currency}: HostingTable): stri
     ...(needsLink ? ["the link to the cloud"] : [])
   ];
 
-  const residuals = rows.map(({title, option: {book, residualValue}}) => {
-    const amount = formatUsdInCurrency(residualValue, currency);
+  const residuals = rows.map(({title, rest, option: {book, residualValue, money}}) => {
+    // What is owed afterward also has a column, which is rounded with its row.
+    const isOwed = Math.abs(residualValue - (money.owedAfterward ?? 0)) < 1 && book !== "onprem";
+    const amount = isOwed ? formatCurrencyAmount(rest, currency) : formatUsdInCurrency(residualValue, currency);
     const use = book === "onprem" ? "is undepreciated at the end" : "pays for usage after the planning horizon";
     return residualValue > 1 && `${title}: ${amount} of the TCO ${use}.`;
   });

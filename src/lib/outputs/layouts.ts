@@ -1,7 +1,7 @@
 // Formats the layout table for the page, for spreadsheets and for slides.
 
 import type {DesignAssessment} from "../analyses/designs/assessment/assess.js";
-import {costParts} from "../analyses/designs/assessment/tco-parts.js";
+import {costParts, getLaterCost} from "../analyses/designs/assessment/tco-parts.js";
 import type {LayoutComparison, PricedLayout} from "../analyses/designs/comparison.js";
 import {
   type Currency,
@@ -9,7 +9,7 @@ import {
   formatCurrencyAmount,
   formatUsdInCurrency
 } from "../common/text/currency.js";
-import {BYTE_ORDER_MARK, type CsvCell, formatCsvLine} from "../common/text/format.js";
+import {BYTE_ORDER_MARK, type CsvCell, formatCsvLine, roundToThreeDigits} from "../common/text/format.js";
 import {formatTcoLabel, roundPreservingTotal} from "../model/cost/cost.js";
 
 /** Returns whether a row shows a TCO. A layout that stops working is no saving, unless it is the plan on screen. */
@@ -28,11 +28,14 @@ export function formatTcoChange(usd: number, currentUsd: number, currency: Curre
 }
 
 /** Formats what a design that buys servers pays upfront, and what its later orders add to the TCO. */
-export function listPurchaseAmounts({upfront, monthly, months, tco}: DesignAssessment, currency: Currency): string[] {
+export function listPurchaseAmounts(design: DesignAssessment, currency: Currency): string[] {
+  const {upfront, tco} = design;
   if (!upfront) return [];
-  const later = tco - upfront - months * monthly;
+  const later = getLaterCost(design);
   const amounts = [`${formatUsdInCurrency(upfront, currency)} upfront`];
-  return later > 0.01 * tco ? [...amounts, `${formatUsdInCurrency(later, currency)} for later orders`] : amounts;
+  return later > 0.01 * tco
+    ? [...amounts, `about ${formatCurrencyAmount(roundToThreeDigits(later * currency.rate), currency)} later`]
+    : amounts;
 }
 
 /** Returns the table as a header and one row per layout. The tiers of a row add up to its TCO. */

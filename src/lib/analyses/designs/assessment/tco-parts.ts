@@ -56,3 +56,11 @@ export function splitTco({months, money}: GrowthForecast): CostParts {
   for (const [id, weight] of weights) paid.push([id, scale * weight]);
   return Object.fromEntries(rollups(paid, total, ([id]) => id).filter(([, usd]) => usd >= 0.005));
 }
+
+/** Returns the part of a TCO in USD that neither the upfront payment nor the first monthly cost accounts for. */
+export const getLaterCost = ({
+  tco,
+  upfront,
+  monthly,
+  months
+}: Readonly<Record<"tco" | "upfront" | "monthly" | "months", number>>): number => tco - upfront - months * monthly;

@@ -3,11 +3,13 @@
 
 import {roundToCents} from "../../../common/engine/formula-compiler.js";
 import {formatCurrencyAmount, getDisplayCurrency} from "../../../common/text/currency.js";
+import {roundToThreeDigits} from "../../../common/text/format.js";
 import {formatMessage} from "../../../inputs/catalog/messages.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../../inputs/scenario/fields.js";
 import {formatTcoLabel} from "../../../model/cost/cost.js";
 import {assessDesign, type Candidate} from "../assessment/assess.js";
+import {getLaterCost} from "../assessment/tco-parts.js";
 import {applyChanges} from "../candidates/settings.js";
 
 /** A change of settings, with its cost compared with the scenario that it applies to. */
@@ -49,13 +51,17 @@ export function priceOffer(input: ScenarioInput, changes: ScenarioInput, catalog
     amount !== 0 && `${amount > 0 ? "+" : ""}${formatCurrencyAmount(amount, currency)}`;
 
   const [upfront, monthly, tco] = [subtract("upfront"), subtract("monthly"), subtract("tco")];
-  const later = tco - upfront - design.months * monthly;
+  const later = currency.rate * (getLaterCost(design) - getLaterCost(current));
   const prices = [
     formatMessage(catalog, "offer/payments", {upfront: format(upfront), monthly: format(monthly)}),
     formatMessage(catalog, "offer/tco", {
       change: format(tco),
       label: formatTcoLabel(design.months),
-      later: upfront !== 0 && tco !== 0 && Math.abs(later) > NOTABLE_LATER_SHARE * Math.abs(tco) && format(later)
+      later:
+        upfront !== 0 &&
+        tco !== 0 &&
+        Math.abs(later) > NOTABLE_LATER_SHARE * Math.abs(tco) &&
+        format(roundToThreeDigits(later))
     })
   ].filter(Boolean);
 
