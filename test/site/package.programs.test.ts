@@ -190,7 +190,7 @@ describe("the npm package", () => {
     );
     const locate = (path: string) => JSON.stringify(resolve("node_modules", path));
     const frameworkGlobals = `import * as aq from ${locate("arquero/src/index.js")};
-    import * as RealPlot from ${locate("@observablehq/plot/src/index.js")};
+    import * as RealPlot from ${locate("@observablehq/plot/dist/plot.js")};
     import jsdom from ${locate("jsdom/lib/api.js")};
     const {document} = new jsdom.JSDOM().window;
     const shown = {};

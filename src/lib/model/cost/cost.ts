@@ -294,7 +294,7 @@ function priceOnPremises({plan, pricing}: PricedPart): CostLinesWithHardware {
 }
 
 /** The formula that converts a monthly cost to an annual cost, rounded to the cent. */
-const annualCostFormula: Formula = {
+export const annualCostFormula: Formula = {
   names: ["month"],
   format: (month) => `${month} × ${MONTHS_PER_YEAR}`,
   apply: (month = 0) => Math.round(month * 100 * MONTHS_PER_YEAR) / 100
@@ -582,7 +582,7 @@ function splitInCents(total: ModelValue, weights: readonly ModelValue[], unit: s
  * Builds the formula that allocates part of the server cost to a BOM line: cost × the line's weight / total weight. The
  * result is rounded to the cent, up if `isRoundedUp` and otherwise down.
  */
-function createCostAllocationFormula(isRoundedUp: boolean): Formula {
+export function createCostAllocationFormula(isRoundedUp: boolean): Formula {
   const [direction, extraCent] = isRoundedUp ? ["up", 1] : ["down", 0];
   return {
     names: ["server cost", "allocation weight (vCPU, memory and disk)", "total allocation weight"],

@@ -385,7 +385,7 @@ const minHostCountForLoadFormula = defineVariadicFormula((...terms) => {
  *
  * @param gaps the number of extra hosts that bin-packing needed because of fragmentation
  */
-function createHostCountWithSparesFormula(gaps: number): Formula {
+export function createHostCountWithSparesFormula(gaps: number): Formula {
   const gapsText = gaps ? ` + ${gaps} for gaps` : "";
   return {
     names: [],

@@ -164,7 +164,7 @@ export const nPlusOneNodeCountFormula: Formula = {
 /**
  * Counts the maximum-size nodes needed to carry a load with one node down, rounded up to an odd number for etcd quorum.
  */
-const oddNPlusOneNodeCountFormula: Formula = {
+export const oddNPlusOneNodeCountFormula: Formula = {
   names: nPlusOneNodeCountFormula.names,
   format: (...terms) => `next odd(${nPlusOneNodeCountFormula.format(...terms)})`,
   apply: (...terms) => roundUpToOdd(nPlusOneNodeCountFormula.apply(...(terms as [number, number, number, number])))
