@@ -146,7 +146,7 @@ describe("a sentence beside the BOM", () => {
   });
 
   test("announces the faster etcd disks of a later period", () => {
-    // etcd's hardware guide asks for 500 sequential IOPS under heavy load, and 100 MB/s for large clusters.
+    // etcd's hardware guide recommends 500 sequential IOPS under heavy load, and 100 MB/s for large clusters.
     const steps = buildActionPlan(forecast({clusters: 60, sizedFor: "first-order"}), onprem);
     expect(steps.filter(({what}) => what.includes("500 sequential IOPS and 100 MB/s"))).toHaveLength(1);
   });

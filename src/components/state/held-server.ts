@@ -24,7 +24,7 @@ export function planOnHeldServer(input: ScenarioInput, catalog: Catalog, last: P
   const serverModel = getServerModel(last.plan);
   if (serverModel === undefined) return undefined;
 
-  // Whether more management clusters on smaller servers cost less is part of the same choice.
+  // Comparing more management clusters on smaller servers is as slow as choosing a server, so it also waits.
   const {scenario, constraints} = getTodaysPlan(last.plan);
   const skipsHubSplit = !constraints.minCounts && !weighsFailoverReserve(scenario);
   const planned = planBom(input, catalog, {serverModel, skipsHubSplit});

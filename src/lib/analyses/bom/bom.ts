@@ -281,7 +281,10 @@ export function createCostOnlyLine(id: string, name: string, usd: BomCosts): Bom
   };
 }
 
-/** Converts costs to the cent. If their sum would round to another whole amount than the total, the largest adjusts. */
+/**
+ * Converts each line's costs to the cent. If the lines would then add up to a different whole amount than the converted
+ * total, the largest line absorbs the difference of a few cents.
+ */
 function convertCosts(lines: readonly BomLine[], rate: number): BomLine[] {
   const convert = (key: BomCostColumnKey) => {
     const cents = lines.map((line) => Math.round(100 * line[key] * rate));
