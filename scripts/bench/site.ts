@@ -19,7 +19,7 @@ import {type BenchmarkResult, type BenchmarkRun, getMedian, measureAlternately} 
 const ROUNDS = 5;
 const STEPS_PER_DRAG = 20;
 const EDITS_PER_ROUND = 4;
-const SLOW_ROUNDS = 1;
+const SLOW_ROUNDS = 3;
 const MAX_SCRIPT_KB = 450;
 const MAX_NOTEBOOK_SCRIPT_KB = 600;
 const MAX_LOAD_RATIO = 1.15;
@@ -197,7 +197,7 @@ async function* benchmarkScenario(
   yield time("First visit until the key figures are complete", getMedians(visits, 1));
   yield time("First visit until the first screen is complete", getMedians(visits, 2));
 
-  const maps = await measureAlternately(sites, SLOW_ROUNDS, (site) =>
+  const maps = await measureAlternately(sites, Math.min(rounds, SLOW_ROUNDS), (site) =>
     timeFirstVisit(browser, link(site, "pages/scale"), ["coarseMap", "completeMap"])
   );
   yield time("Scale map, coarse", getMedians(maps, 0));

@@ -79,9 +79,11 @@ export async function* calculateScaleMaps(
     const closeUpStep = fillAreas(closeUp.axes, lookUp, areas.closeUp, mode);
     const missing = [...closeUpStep.missing, ...wholeStep.missing];
 
+    // The workers start on the next step while the page draws this one.
+    const refining = planner.plan(missing, options);
     yield {whole: wholeStep, closeUp: closeUpStep, fleets: [...usedFleets.values()], isComplete: !missing.length};
     if (!missing.length) return;
-    await planner.plan(missing, options);
+    await refining;
   }
 }
 

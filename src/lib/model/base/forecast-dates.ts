@@ -1,16 +1,17 @@
 // Adds, compares and formats the ISO dates of a forecast. All dates are in UTC.
 
 import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
+import {memoize} from "../../common/engine/memoize.js";
 import {formatLongDate, formatMonthAndYear} from "../../common/text/dates.js";
 
 const DAY_MS = 86_400_000;
 
 /** Adds calendar months to an ISO date. If the target month is too short, the result is its last day. */
-export function addMonths(date: string, months: number): string {
+export const addMonths = memoize((date: string, months: number): string => {
   const [year = 0, month = 1, day = 1] = date.split("-").map(Number);
   const lastDay = new Date(Date.UTC(year, month + months, 0)).getUTCDate();
   return new Date(Date.UTC(year, month - 1 + months, Math.min(day, lastDay))).toISOString().slice(0, 10);
-}
+});
 
 export function addDays(date: string, days: number): string {
   return new Date(toEpochMs(date) + days * DAY_MS).toISOString().slice(0, 10);
