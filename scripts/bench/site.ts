@@ -348,16 +348,12 @@ async function timePoolEdit(page: Page): Promise<number> {
 async function measureScriptBytes(browser: Browser, address: string): Promise<number> {
   const page = await newPage(browser);
   // A module that both the page and a worker import is downloaded once.
-  const sizes = new Map<string, Promise<number>>();
-  page.on("response", (response) => {
-    if (response.url().endsWith(".js"))
-      sizes.set(
-        response.url(),
-        response.body().then((body) => gzipSync(body).length)
-      );
-  });
+  const urls = new Set<string>();
+  page.on("request", (request) => request.url().endsWith(".js") && urls.add(request.url()));
   await page.goto(address, {waitUntil: "networkidle"});
-  const bytes = sum(await Promise.all(sizes.values()));
+  await page.evaluate("paintedWhen(isScreenCurrent)"); // A busy worker can still load code after the network goes idle.
   await page.close();
-  return bytes;
+
+  const scripts = await Promise.all([...urls].map(async (url) => (await fetch(url)).arrayBuffer()));
+  return sum(scripts, (script) => gzipSync(script).length);
 }
