@@ -1,6 +1,7 @@
 // Lets the scale map color most fleets without sizing their node pools. It only ever confirms that a plan is feasible,
 // and leaves every doubtful plan to the full evaluation.
 
+import {memoize} from "../../common/engine/memoize.js";
 import {type Operand, toLikelyNumber} from "../../common/engine/value.js";
 import type {ClusterContext} from "../../model/base/context.js";
 import {getRegionContext} from "../../model/base/environments.js";
@@ -21,7 +22,7 @@ import {choosesServers} from "../../notices/server-notices.js";
 const POD_MARGIN = 2;
 
 /** Returns the closest limit of a clearly feasible plan, or `undefined` if its pools must be sized to tell. */
-export function findClosestLimitUnsized(planned: Plan): Plan["limits"][number] | undefined {
+export const findClosestLimitUnsized = memoize((planned: Plan): Plan["limits"][number] | undefined => {
   const {resolved} = getPlanOrigin(planned);
   const unsized = hasGivenHardware(planned) ? undefined : evaluateUnsized(resolved);
   const closest = unsized?.limits[0];
@@ -30,7 +31,7 @@ export function findClosestLimitUnsized(planned: Plan): Plan["limits"][number] |
   // A pool blocks a plan only if it is given, or if a pod fits on no node. See `isBlockingPool()`.
   const {placement, limits} = unsized.violations;
   return !isInfeasibleOnAnyHosts({placement, limits, pools: []}) && hasNodeForEveryPod(resolved) ? closest : undefined;
-}
+});
 
 function hasGivenHardware({scenario, constraints}: Plan): boolean {
   const isChosen = scenario.pools.length > 0 || scenario.lockHardware || choosesServers(scenario);

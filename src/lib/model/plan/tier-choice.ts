@@ -71,7 +71,11 @@ const getTierChooser = memoize((catalog: Catalog) =>
     if (!tiers.length) return null;
 
     return evaluateAsNumbers(() => {
-      const getTco = memoize((earlyTier: WorkerTier) => estimateTco(planAsGiven(scenario, catalog, {earlyTier})));
+      // A smaller control plane can also lower the count, which saved plans, slider bands and the scale map rely on.
+      const getTco = memoize((earlyTier: WorkerTier) => {
+        const planned = planAsGiven(scenario, catalog, {earlyTier});
+        return planned.management.clusters === shared.management.clusters ? estimateTco(planned) : Infinity;
+      });
       const cheapest = least(tiers, (tier) => getTco(tier));
       const limit = (1 - getRuleFraction(catalog, "early-tier-saving")) * estimateTco(shared);
       return cheapest && getTco(cheapest) < limit ? cheapest : null;
