@@ -95,3 +95,25 @@ test.each([
     expect(planScenario(open({schema: "headroom.scenario/2", version: 14, ...fleet})).management.clusters).toBe(count);
   }
 );
+
+// Release 0.7.0 planned these counts too. Today's node sizes, tiers, volumes or drives would tip each of them.
+const failover = {survive: "region", centraliseMetrics: true} as const;
+const acm = {platform: "acm", centraliseMetrics: true, hosts: "new"} as const;
+test.each<[number, number, ScenarioInput, number[]]>([
+  [418, 2_508, {...failover, platform: "rancher", provider: "aws"}, [1, 1, 1, 0]],
+  [291, 7_275, {...failover, platform: "argo-cd", provider: "vsphere"}, [1, 1, 0, 0]],
+  [783, 2_349, {...failover, platform: "flux", provider: "aws"}, [1, 1]],
+  [2_061, 6_183, {...failover, platform: "flux", hosts: "new"}, [5, 5]],
+  [1_109, 17_744, {survive: "region", platform: "flux", provider: "vsphere", hosts: "new"}, [2, 2, 2]],
+  [2_279, 13_674, acm, [2]],
+  [1_869, 11_214, {...acm, centraliseMetrics: false}, [1, 1]],
+  [2_320, 13_920, {...acm, provider: "metal3"}, [2]]
+])(
+  "a scenario of %i clusters keeps a count that prices chose, also in a new link",
+  (clusters, machines, settings, counts) => {
+    const regions = counts.map((_, index) => ({name: "abcd"[index], share: 1 / counts.length}));
+    const saved = open({schema: "headroom.scenario/2", version: 14, clusters, machines, regions, ...settings});
+    const {input} = parseScenarioQuery(formatScenarioQuery(saved, catalog), catalog);
+    expect(planScenario(input).management.regions.map((region) => region.managementClusters)).toEqual(counts);
+  }
+);

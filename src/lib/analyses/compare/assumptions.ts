@@ -63,6 +63,7 @@ const conditions: Partial<Record<FieldKey, (scenario: Scenario) => boolean>> = {
   concurrentQueries: hasThanos,
   remoteWritePath: (scenario) => isInCloud(scenario) && hasThanos(scenario),
   matchRegionCount: ({layout, regions}) => layout === "multi" && regions.length > 1,
+  legacyCount: ({legacyCount}) => legacyCount,
   vmManagerScope: hasVmManager,
   includeVmManagers: canPriceVmManagers,
   hosts: isOnPremises,

@@ -182,7 +182,7 @@ export type Catalog = RowsByTableName<typeof sizingTableDefinitions> & {
   readonly earlyTier?: WorkerTier | undefined;
   /** The threads and memory of the server that each node occupies. It is set only on bare metal; see `getSizingCatalog()`. */
   readonly serverSize?: {readonly vcpu: number; readonly memoryGiB: number} | undefined;
-  /** Whether bare-metal nodes have the standard sizes, and buckets have no object store; see `withVersion14Sizing()`. */
+  /** Whether hardware is sized as in release 0.7.0, to find a saved plan's management cluster count; see `getCountInputs()`. */
   readonly usesVersion14Sizing?: boolean;
   readonly prices?: PriceBook;
   /** The price books of a hybrid fleet's other providers. */

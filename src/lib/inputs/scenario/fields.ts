@@ -175,6 +175,8 @@ export const scenarioFields = {
     false
   )`
     Give the Centralized layout at least as many management clusters as the fleet has regions. All of them run in the first region.`,
+  legacyCount: defineField("Layout and sizing", "Management cluster count from 0.7.0", booleanFieldConstraints, false)`
+    Where cost decides the number of management clusters, compare them with the sizing rules of release 0.7.0. Plans saved before 0.8.0 open with this setting, so that they keep their number.`,
   vmManagerScope: defineField(
     "Layout and sizing",
     "Prism Central or vCenter instances",

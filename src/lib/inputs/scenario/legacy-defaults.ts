@@ -53,7 +53,7 @@ const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
   {failoverReserve: "spread", minManagementClusters: 1, components: {"nkp-autoscaler": 0}}, // 11
   {startsOnDelivery: true, lookahead: "none"}, // 12, release 0.5.0
   {lookahead: "first-period"}, // 13, release 0.6.0: see also getVersion13Reserve() and getVersion13Capi()
-  {seriesEstimate: "openshift"} // 14, release 0.7.0: see also getVersion14GuideCount() and getVersion14BareMetalCount()
+  {seriesEstimate: "openshift", legacyCount: true} // 14, release 0.7.0: see also getVersion14GuideCount()
 ];
 
 /**
@@ -132,15 +132,13 @@ function getVersion14GuideCount(input: ScenarioInput): ScenarioInput {
   return basis === "guide" && managementClusters === "auto" && isPerRegion ? {lookahead: "none"} : {};
 }
 
-/**
- * Keeps a bare-metal plan's management cluster count, which server prices can decide. From version 12 to 14, counts
- * were compared at the standard node sizes.
- */
-function getVersion14BareMetalCount(input: ScenarioInput): ScenarioInput {
-  const {bareMetal, approved, minManagementClusters = "none", overrides} = input;
-  return bareMetal && !approved && minManagementClusters === "none" && mayGetSeveralHubs(input)
-    ? {overrides: {"rule/hub-split-by-server": 0, ...overrides}}
-    : {};
+/** Returns whether prices can decide a plan's management cluster count: on new servers, or with failover in several regions. */
+function mayPriceCount(input: ScenarioInput): boolean {
+  const {survive, lookahead = "horizon", layout = "auto", minManagementClusters = "none", pools} = input;
+  const hasFailover = (survive === "region" || survive === "management-cluster") && hasSeveralRegions(input);
+  const weighsReserve = hasFailover && lookahead === "horizon" && layout === "auto";
+  const isOpen = leavesCountToLimits(input) && minManagementClusters === "none" && !pools?.length && !input.approved;
+  return isOpen && (weighsReserve || usesNewOnPremServers(input));
 }
 
 /**
@@ -276,6 +274,7 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
     failoverReserve,
     minManagementClusters,
     lookahead,
+    legacyCount,
     components,
     ...defaults
   } = retired;
@@ -300,6 +299,7 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
   const reserve = failoverReserve && mayGetStandby(input) && {failoverReserve};
   const minimum = minManagementClusters && mayGetSeveralHubs({...defaults, ...input}) && {minManagementClusters};
   const ahead = lookahead && mayLookFurther({...defaults, ...input}, lookahead) && {lookahead};
+  const priced = legacyCount && mayPriceCount({...defaults, ...minimum, ...ahead, ...input}) && {legacyCount};
   const isNkp = resolvePlatformId({...platformDefaults, ...defaults, ...input}) === "nkp";
   const platform = components && isNkp && {components: {...components, ...input.components}};
   const merged = {
@@ -316,13 +316,13 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
     ...reserve,
     ...minimum,
     ...ahead,
+    ...priced,
     ...fleetSize,
     ...(version <= 10 && getVersion10Servers(input)),
     ...input,
     ...(version <= 10 && getVersion10Limit({...defaults, ...input})),
     ...(version <= 13 && getVersion13Reserve(input)),
     ...(version <= 14 && getVersion14GuideCount(input)),
-    ...(version >= 12 && version <= 14 && getVersion14BareMetalCount(input)),
     ...prices,
     ...platform,
     ...(version <= 13 && getVersion13Capi({...defaults, ...input})),

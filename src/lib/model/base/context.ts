@@ -54,6 +54,7 @@ const fleetSettingKeys = [
   "managementClusters",
   "minManagementClusters",
   "lookahead",
+  "legacyCount",
   "scaleOutAt",
   "failoverReserve",
   "rtoMinutes",

@@ -41,7 +41,7 @@ export function chooseSetSize(bucketGB: number, baysGB: number, pricing: Pricing
   const [held] = (pricing.held ?? []).flatMap((hosts) => (hosts.kind === "servers" && hosts.drivesPerSet) || []);
   const given = pricing.drivesPerSet || findOwnedSetSize(pricing.scenario) || held;
   if (given) return given;
-  if (isUserSupplied("onprem/drives-tb", pricing)) return DRIVE_BAYS;
+  if (isUserSupplied("onprem/drives-tb", pricing) || pricing.catalog.usesVersion14Sizing) return DRIVE_BAYS;
   return DRIVE_SET_SIZES.find((drives) => (SERVERS_WITH_DATA * baysGB * drives) / DRIVE_BAYS >= bucketGB) ?? DRIVE_BAYS;
 }
 

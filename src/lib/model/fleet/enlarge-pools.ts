@@ -143,7 +143,8 @@ function enlargePools(
     if (!reference || !lacksNodes(own)) return keepPool(pool, reference, own);
 
     // Workers that are not built yet cost nothing to replace.
-    if (isDraft && !isQuorumPool(pool.role) && !pool.choice && !hasSameSize(reference, pool)) return reference;
+    const isFree = isDraft && !demand.context.catalog.usesVersion14Sizing;
+    if (isFree && !isQuorumPool(pool.role) && !pool.choice && !hasSameSize(reference, pool)) return reference;
 
     const replacement = avoidShrinking(reference, pool);
     return addNodesOfSameSize(pool, replacement, deployed, demand) ?? replacement;

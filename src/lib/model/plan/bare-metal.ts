@@ -43,11 +43,6 @@ const deriveCatalog = memoize(
   (catalog: Catalog, vcpu: number, memoryGiB: number): Catalog => ({...catalog, serverSize: {vcpu, memoryGiB}})
 );
 
-/** Returns a catalog that sizes bare metal as defaults versions 12 to 14 did, to keep a saved plan's cluster count. */
-export const withVersion14Sizing = memoize(
-  (catalog: Catalog): Catalog => ({...catalog, serverSize: undefined, usesVersion14Sizing: true})
-);
-
 interface Server {
   /** Its hardware threads and its memory. */
   readonly size: NodeShape;

@@ -3,15 +3,14 @@
 import {memoize} from "../../common/engine/memoize.js";
 import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
-import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {usesNewOnPremServers} from "../../inputs/scenario/scenario.js";
 import type {Counts} from "../design/design.js";
 import {planAsGiven, planWithoutStock} from "./assemble.js";
-import {withVersion14Sizing} from "./bare-metal.js";
 import {chooseFailoverCounts, weighsFailoverReserve} from "./failover-count.js";
 import {chooseHubCounts, estimateTcoOnServers, leavesCountToPrices} from "./hub-count.js";
+import {getCountInputs} from "./legacy-sizing.js";
 import {getPlanOrigin} from "./origin.js";
 import type {Plan} from "./values.js";
 
@@ -21,13 +20,11 @@ export function findHubCounts(scenario: Scenario, catalog: Catalog): Counts | un
   return isPriced ? getHubChooser(catalog)(scenario) : undefined;
 }
 
-const getHubChooser = memoize((catalog: Catalog) =>
-  memoizeByValue((scenario: Scenario) =>
+const getHubChooser = memoize((tables: Catalog) =>
+  memoizeByValue((given: Scenario) =>
     evaluateAsNumbers(() => {
-      const sizing = getModelParameterRow(catalog, "hub-split-by-server").value
-        ? catalog
-        : withVersion14Sizing(catalog);
-      const getTco = memoizeByValue((minCounts: Counts) => estimateTco(planAsGiven(scenario, sizing, {minCounts})));
+      const {scenario, catalog} = getCountInputs(given, tables);
+      const getTco = memoizeByValue((minCounts: Counts) => estimateTco(planAsGiven(scenario, catalog, {minCounts})));
       const hubs = leavesCountToPrices(scenario) ? chooseHubCounts(scenario, catalog, getTco) : undefined;
       return weighsFailoverReserve(scenario) ? chooseFailoverCounts(scenario, catalog, getTco, hubs) : hubs;
     })

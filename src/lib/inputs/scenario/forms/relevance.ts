@@ -147,6 +147,11 @@ const rules: readonly RelevanceRule[] = [
     reason: "Guide sizing follows the guide's design."
   },
   {
+    keys: ["legacyCount"],
+    applies: ({legacyCount}) => legacyCount,
+    reason: "Applies only to a plan saved before 0.8.0."
+  },
+  {
     keys: ["lookahead"],
     applies: ({basis, regions}) => basis !== "guide" || regions.length > 1,
     reason: "Guide sizing follows the guide's design."

@@ -41,7 +41,6 @@ const specialBounds: Readonly<Record<string, Partial<OverrideBounds>>> = {
   "rule/control-plane-nodes": {min: 3, max: 9},
 
   "rule/edition-plan-share": fraction,
-  "rule/hub-split-by-server": {min: 0, max: 1, integer: true},
   "rule/memory-kept": {min: 0, max: 50},
   "rule/prometheus-replicas": {max: 9},
   "rule/utilisation-tight": fraction,
