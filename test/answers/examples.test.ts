@@ -5,9 +5,14 @@ import {csvParse} from "d3-dsv";
 import {describe, expect, test} from "vitest";
 import {judgeUserDisk} from "../../src/lib/analyses/bom/disk-verdict.js";
 import {describeRequestedDecision} from "../../src/lib/analyses/compare/decision.js";
-import {describeFailureTolerance} from "../../src/lib/analyses/failure/messages.js";
+import type {DesignReport} from "../../src/lib/analyses/designs/report.js";
+import {describeFailureTolerance, findWorstFailure} from "../../src/lib/analyses/failure/messages.js";
 import {buildGrowthTimeline} from "../../src/lib/analyses/growth/growth-path.js";
-import {buildForecastHeadline, describeSupportedFleet} from "../../src/lib/analyses/growth/headline.js";
+import {
+  buildForecastHeadline,
+  describeCapacity,
+  describeSupportedFleet
+} from "../../src/lib/analyses/growth/headline.js";
 import {describeNextOrder} from "../../src/lib/analyses/growth/next-order.js";
 import {getRunway} from "../../src/lib/analyses/growth/runway.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
@@ -72,7 +77,10 @@ describe("a hospital's six hosts", () => {
   });
 
   test("support fewer clusters only with the second management cluster", () => {
-    expect(describeSupportedFleet(hospital.resize(1_093).forecast())).toMatch(/ with 2 management clusters\.$/);
+    const forecast = hospital.resize(1_093).forecast();
+    expect(describeSupportedFleet(forecast)).toMatch(/ with 2 management clusters\.$/);
+    for (const text of [describeCapacity(forecast), buildForecastHeadline(forecast).lead])
+      expect(text).toMatch(/Capacity: [\d,]+ clusters with 2 management clusters,/);
   });
 });
 
@@ -97,6 +105,17 @@ describe("an approved plan on four servers", async () => {
     expect(output).toMatch(/"Total of the next order, due now",+[1-9]/);
     expect(output).not.toContain("Total to order now");
     expect(describeRequestedDecision(ahead.forecast(), false)).toMatch(/Approve an addition.*order 1 server/);
+  });
+
+  test("lists that server in the table of servers, at the price of its parts", async () => {
+    // $4,000 + 24 cores × $85 + 128 GiB × $25 + 1.92 TB × $365
+    const {output} = await ahead.run("plan --format table");
+    expect(output).toMatch(/^Server for growth +region-1 +servers +1 +\$9,941 +\$9,941 in March 2027$/m);
+  });
+
+  test("does not call that server the spare, although it is the first of its model", async () => {
+    const {output} = await ahead.run("bom --table purchases --format csv");
+    expect(csvParse(output.slice(1)).findLast(({Item}) => Item === "Server")?.Notes).toBe("Estimated price");
   });
 });
 
@@ -138,6 +157,23 @@ describe("a hosting provider's control planes on Hetzner", () => {
     expect(advice?.relaxations.map(({tco}) => tco)).toEqual([plan.forecast().money?.tco]);
   });
 
+  test("get no failover design, because none would survive", async () => {
+    const {designs}: DesignReport = JSON.parse((await plan.run("designs --format json")).output);
+    expect(designs.length).toBeGreaterThan(1);
+    expect(designs.filter(({meetsRequirements}) => !meetsRequirements)).toEqual([]);
+  });
+
+  test("are not the lowest-cost design if another costs slightly less", async () => {
+    const two = plan.change({minManagementClusters: 2});
+    const saving = 1 - Number(plan.forecast().money?.tco) / Number(two.forecast().money?.tco);
+    expect(saving).toBeGreaterThan(0);
+    expect(saving).toBeLessThan(0.01);
+
+    const {headline, designs}: DesignReport = JSON.parse((await two.run("designs --format json")).output);
+    expect(headline).toBe("This plan is the recommended design");
+    expect(designs.find(({isLowestCost}) => isLowestCost)?.tco).toBe(plan.forecast().money?.tco);
+  });
+
   test("state the load balancers in the BOM row that pays for them", async () => {
     const readRow = async (changes: ScenarioInput) => {
       const {output} = await plan.change(changes).run("bom --format csv");
@@ -155,3 +191,43 @@ describe("a hosting provider's control planes on Hetzner", () => {
     expect(amounts).toEqual([`€${tco}`, `€${tco}`]);
   });
 });
+
+test("the failure summary gives the shortfall of a zone failure, until the plan has a reserve for it", async () => {
+  const plan = openPlan({clusters: 600}, TODAY);
+  const summarize = async (changes: ScenarioInput) => {
+    const {failure} = JSON.parse((await plan.change(changes).run("plan --format json")).output);
+    return {
+      text: describeFailureTolerance(failure, plan.catalog),
+      vcpu: findWorstFailure(failure, "site").missing.vcpu
+    };
+  };
+  const {text, vcpu} = await summarize({});
+  expect(text).toContain(`If a zone fails, management continues with a shortfall of ${vcpu} vCPU`);
+  expect((await summarize({survive: "zone"})).text).toContain("If a zone fails, the remaining hardware can manage");
+});
+
+test("a BOM for today orders all of its servers, although next year's VMs pack onto fewer", () => {
+  const plan = openPlan({clusters: 144, centraliseMetrics: true, hosts: "new", server: ["16x128:3.84TB"]}, TODAY);
+  const {money, periods} = plan.forecast();
+  const listed = plan.bom().ordered.cost?.hosts[0]?.hosts.plan ?? 0;
+  expect(periods[0].plan.cost?.hosts[0]?.hosts.plan).toBeLessThan(listed);
+  expect([money?.servers, money?.alreadyPaid]).toEqual([listed, undefined]);
+});
+
+test.each<ScenarioInput>([{to: 200}, {mode: "milestones", milestones: [{date: "2028-01-01", clusters: 200}]}])(
+  "a budget covers a fleet that does not have to shrink to %j",
+  async (growth) => {
+    const fleet = {clusters: 100, provider: "aws", totalBudget: 80_000} as const;
+    const plan = openPlan({...fleet, ...growth}, TODAY);
+    const covered = (await plan.ask("budgetClusters")) ?? 0;
+    const steady = openPlan({...fleet, growthPercent: 0}, TODAY);
+    const fits = (opened: OpenPlan) => Number(opened.forecast().money?.tco) <= fleet.totalBudget;
+
+    expect(covered).toBeGreaterThan(200);
+    expect([plan.resize(covered), steady.resize(covered), steady.resize(covered + 1)].map(fits)).toEqual([
+      true,
+      true,
+      false
+    ]);
+  }
+);

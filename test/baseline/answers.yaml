@@ -312,7 +312,7 @@
       - "Price overrides: Server with two 48-core CPUs: $30,000."
     recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $13,661 before licenses. Today's fleet is 60 workload clusters with 1,200 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $13,660 higher before licenses. Unlike the selected option, it can recover from the failure of a management cluster without rebuilding its management plane, given enough spare hardware. Option C's 3-year TCO is $13,660 higher before licenses. Unlike the selected option, it can recover from the failure of a management cluster without rebuilding its management plane, given enough spare hardware."
   failure:
-    - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, the remaining hardware can manage the surviving clusters.
+    - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, management continues with a shortfall of 8 vCPU at full load.
     - No outage, but a shortfall of 8 vCPU at full load
     - 60 clusters unmanaged, RTO 81 min; restore from backup
     - 60 clusters down; restore from backup
@@ -779,7 +779,7 @@
       - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices. Price dates: July 2024 to July 2026 (some sources give no date)."
     recommendation: "Option B is selected: 2 management clusters in 2 regions, with a 3-year TCO of $177,599. Today's fleet is 700 workload clusters with 14,000 machines in 2 regions. Option A's 3-year TCO is $35,307 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option A, a region failure affects 100% of the fleet instead of 50%. Option C's 3-year TCO is $161,351 higher. Unlike the selected option, it has failover capacity. Option D's 3-year TCO is $27,378 higher."
   failure:
-    - If a management cluster or a region fails, recovery requires more hardware. If a zone fails, the remaining hardware can manage the surviving clusters.
+    - If a management cluster or a region fails, recovery requires more hardware. If a zone fails, management continues with a shortfall of 8 vCPU at full load.
     - No outage, but a shortfall of 8 vCPU at full load
     - 350 clusters unmanaged, RTO 64 min; manual failover requires more hardware
     - 350 clusters down; other clusters stay managed
@@ -1196,7 +1196,7 @@
       - "Price book: Azure (eastus2), on demand, with Headroom's default prices. Price dates: August 2023 to June 2026 (some sources give no date)."
     recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $2,300,866. Today's fleet is 150 workload clusters with 900 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $61,946 higher. Option C's 3-year TCO is $2,163,663 higher."
   failure:
-    - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, the remaining hardware can manage the surviving clusters.
+    - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, management continues with a shortfall of 372 vCPU at full load.
     - No outage, but a shortfall of 372 vCPU at full load
     - 150 clusters down; restore from backup
     - 150 clusters down; restore from backup

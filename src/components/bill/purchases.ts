@@ -15,7 +15,12 @@ import {
 import {formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatLongDate} from "../../lib/common/text/dates.js";
 import {formatCount, formatList, formatNumber} from "../../lib/common/text/format.js";
-import {FULLEST_RESOURCE_HEADING, formatPurchaseCost, getPurchasesTitle} from "../../lib/outputs/purchases.js";
+import {
+  FULLEST_RESOURCE_HEADING,
+  formatPurchaseCost,
+  getPurchasesTitle,
+  listDueRows
+} from "../../lib/outputs/purchases.js";
 import {createCostOrQuotaOverrideInput} from "../amount-input.js";
 import {type CurrentAndBaselinePlans, needsForecastForUpfront} from "../bom-table.js";
 import {dimElementWhenStale, type ElementChild, el, type UpdatablePageSection} from "../dom.js";
@@ -103,9 +108,21 @@ function renderPurchases(purchases: readonly Purchase[], state: PurchaseTableSta
     };
   });
 
+  const dueRows = listDueRows(purchases, state.forecast?.value.firstOrder, live.currency).map((due) => ({
+    Item: due.name,
+    Region: due.region,
+    "Quantity × specification": `${due.quantity} × ${due.specification}`,
+    ...(hasOwned && {Order: el("b", "number", due.quantity)}),
+    "Unit price": el("span", "number", due.unitPrice),
+    Cost: el("span", "number", due.cost)
+  }));
+
   const title = getPurchasesTitle(purchases);
-  const ids = purchases.map((purchase) => getRowId(purchase, purchases));
-  const table = renderTable(title, rows, {ids, hideCaption: true, initialRows: rows.length});
+  const ids = [
+    ...purchases.map((purchase) => getRowId(purchase, purchases)),
+    ...dueRows.map((_, index) => `buy-due-${index}`)
+  ];
+  const table = renderTable(title, [...rows, ...dueRows], {ids, hideCaption: true, initialRows: ids.length});
   if (!purchases.some(isHardwarePurchase)) return el("div", "", el("h2", "", title), table);
 
   const footnote = el("p", "footnote", describeDeadline(state), describeNetworkEquipment(purchases));

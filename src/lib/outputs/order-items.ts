@@ -233,7 +233,10 @@ function claimItem(item: OrderItem, {plan, costs}: Source): Claim[] {
 /** Counts the spares among a region's first servers. Later servers only add capacity. */
 function countSpares({kind, quantity, total}: OrderItem, line: CostLineItem, {cost}: Plan): number {
   const servers = kind === "server" && quantity === total && findServersOfLine(line, cost?.hosts ?? []);
-  return servers && quantity >= servers.required ? servers.reserve : 0;
+  const joinsOthers = cost?.lines.some(
+    (other) => other.kind === kind && other.region === line.region && other.id !== line.id
+  );
+  return servers && !joinsOthers && quantity >= servers.required ? servers.reserve : 0;
 }
 
 /** Lists the unpriced network equipment and object storage software for an order of servers. */

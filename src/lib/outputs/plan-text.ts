@@ -142,9 +142,13 @@ export function formatPlanReport(
     warnings.every((warning) => warning.code !== code)
   );
   const bom = buildOrderBom({bomPlan, money: forecast?.money});
-  const purchases = listPurchases(plan, catalog, forecast && getFirstOrder(forecast));
+  const order = forecast && getFirstOrder(forecast);
+  const purchases = listPurchases(plan, catalog, order);
   const shown = details ? purchases : purchases.filter(({unitPrice}) => unitPrice !== undefined);
-  const hardware = [bomSection(bomPlan, bom, catalog, forecast, details), formatPurchasesSection(shown, bom.currency)];
+  const hardware = [
+    bomSection(bomPlan, bom, catalog, forecast, details),
+    formatPurchasesSection(shown, bom.currency, order)
+  ];
 
   return joinParagraphs(
     formatMissedRequirements(

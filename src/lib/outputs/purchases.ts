@@ -1,6 +1,7 @@
 // Formats a plan's servers and licenses as a workbook sheet and as a terminal table.
 
 import {
+  type FirstOrder,
   formatFullestResource,
   formatPurchaseQuantity,
   hasOwnedPurchases,
@@ -8,9 +9,11 @@ import {
   listPurchaseNotes,
   type Purchase
 } from "../analyses/bom/purchases.js";
+import type {OrderItem} from "../analyses/growth/orders/item.js";
 import {type Currency, formatCurrencyWithDecimals, formatUsdInCurrency} from "../common/text/currency.js";
 import {formatNumber} from "../common/text/format.js";
 import {formatBulletList, formatTerminalTable, formatTitledSection} from "../common/text/terminal.js";
+import {formatForecastDate} from "../model/base/forecast-dates.js";
 import type {SpreadsheetTableDefinition} from "./sheet.js";
 
 export const FULLEST_RESOURCE_HEADING = "Fullest resource, one server down";
@@ -34,8 +37,35 @@ function formatUnitPrice(purchase: Purchase, currency: Currency): string {
   return unitPrice === undefined ? "" : `${formatCurrencyWithDecimals(unitPrice * currency.rate, currency)}/year`;
 }
 
+/** The cells of a row for hardware that must be ordered now, although it is paid for in a later period. */
+export type DueRow = Readonly<
+  Record<"name" | "region" | "specification" | "unit" | "quantity" | "unitPrice" | "cost", string>
+>;
+
+/** Formats the later orders that are due. The list is empty if the table of purchases has no servers. */
+export function listDueRows(
+  purchases: readonly Purchase[],
+  order: FirstOrder<OrderItem> | undefined,
+  currency: Currency
+): DueRow[] {
+  if (!order || !purchases.some(isHardwarePurchase)) return [];
+  return order.due.map(({kind, region, specification, unit, quantity, upfront, paidOn, neededBy}) => ({
+    name: `${kind === "server" ? "Server" : "Hard drives"} for growth`,
+    region,
+    specification,
+    unit,
+    quantity: formatNumber(quantity),
+    unitPrice: formatUsdInCurrency(upfront / quantity, currency),
+    cost: `${formatUsdInCurrency(upfront, currency)} in ${formatForecastDate(paidOn ?? neededBy)}`
+  }));
+}
+
 /** Formats the terminal report's section on servers and licenses. Returns "" if the plan buys neither. */
-export function formatPurchasesSection(purchases: readonly Purchase[], currency: Currency): string {
+export function formatPurchasesSection(
+  purchases: readonly Purchase[],
+  currency: Currency,
+  order?: FirstOrder<OrderItem>
+): string {
   const hasOwned = hasOwnedPurchases(purchases);
   const rows = purchases.map((purchase) => [
     purchase.name,
@@ -56,11 +86,24 @@ export function formatPurchasesSection(purchases: readonly Purchase[], currency:
     ];
     return sentences.length ? `${name}${region && ` in ${region}`}: ${sentences.join(". ")}.` : [];
   });
+
+  const due = listDueRows(purchases, order, currency);
+  const dueRows = due.map(({name, region, unit, quantity, specification, unitPrice, cost}) => [
+    name,
+    region,
+    ...(hasOwned ? [unit, "", "", quantity] : [`${quantity} × ${specification}`, ""]),
+    unitPrice,
+    cost
+  ]);
+  const dueNotes = hasOwned
+    ? due.map(({name, region, specification}) => `${name} in ${region}: ${specification}.`)
+    : [];
+
   const quantityHeadings = hasOwned ? ["UNIT", "HAVE", "NEEDED", "ORDER"] : ["QUANTITY", "USED WITH ONE\nSERVER DOWN"];
   return formatTitledSection(
     getPurchasesTitle(purchases),
-    formatTerminalTable(["ITEM", "REGION", ...quantityHeadings, "UNIT PRICE", "COST"], rows),
-    formatBulletList(notes)
+    formatTerminalTable(["ITEM", "REGION", ...quantityHeadings, "UNIT PRICE", "COST"], [...rows, ...dueRows]),
+    formatBulletList([...notes, ...dueNotes])
   );
 }
 

@@ -113,6 +113,8 @@ export interface FirstOrder<Item = OrderedQuantity> {
   readonly items: readonly Item[];
   /** What is approved but not delivered. */
   readonly approved: readonly Item[];
+  /** The servers and drives of later orders that must be placed now too, because of the lead time. */
+  readonly due: readonly Item[];
   readonly licenses: Readonly<Partial<Record<LicenseUnit, number>>>;
   /** Describes the nodes that the licenses cover. */
   readonly nodes: string;

@@ -83,13 +83,15 @@ export function* compareLayouts(fleet: Fleet, depth: ComparisonDepth): Steps<Lay
   }
   if (depth === "all") rows.push(...listOtherSizing(fleet).map((layout) => priceLayout(layout, fleet)));
 
+  // The other sizing method is not a layout, and the only row that meets the requirements is often the costliest.
+  const eligible = rows.filter((row) => row.meetsRequirements && !("basis" in row.changes));
+  const cheapest = eligible.length > 1 && least(eligible, ({offer}) => offer.design.tco);
   return {
     ...comparison,
     rows: rows.map((row) => ({
       ...row,
       isRecommended: row === findRow(recommended),
-      // The only row that meets the requirements is often the most expensive one.
-      isLowestCost: row === findRow(lowest) && rows.some((other) => other !== row && other.meetsRequirements)
+      isLowestCost: row === cheapest
     })),
     advice: {headline: summarizeSearch(search, fleet), relaxations: search.relaxations}
   };

@@ -38,11 +38,12 @@ export function* buildDesignReportInSteps(input: ScenarioInput, catalog: Catalog
   const fleet = createFleet(input, catalog, today);
   const {scenario} = fleet;
 
-  // If the search tries no reserve, the layout table's design shows what failover costs.
+  // If the search tries no reserve, the layout table's design shows what failover costs, provided that it works.
   const showsFailover =
     !listRequiredReserves(scenario).includes("spread") && scenario.survive === "none" && !scenario.lockHardware;
   const failover = showsFailover && listLayouts(fleet).find(({id}) => id === "failover");
-  const others = failover ? [yield* runPart(findBestCount(failover.changes, fleet), 0, 0.1)] : [];
+  const best = failover && (yield* runPart(findBestCount(failover.changes, fleet), 0, 0.1));
+  const others = best && !best.design.misses.some(({requirement}) => requirement === "survive") ? [best] : [];
 
   const search = yield* runPart(searchDesignsInSteps(fleet, others), 0.1, 0.65);
   const waysToSave = yield* runPart(findWaysToSave(fleet, search.designs), 0.65, 1);

@@ -268,7 +268,7 @@ function rankCandidates(
       a.design.managementClusters - b.design.managementClusters
   );
   const qualifying = ranked.filter(({design}) => qualifies(design));
-  const lowestCost = least(qualifying, (candidate) => Math.round(getTco(candidate)));
+  const lowestCost = least(qualifying, ({design}) => Math.round(design.tco));
 
   const [best] = qualifying;
   const incumbent = qualifying.find((candidate) => candidate === current || getKey(candidate) === getKey(automatic));

@@ -240,11 +240,15 @@ export function describeFailureTolerance(failure: Pick<FailureAnalysis, "rows">,
   const warning = overLimit.length ? [formatMessage(catalog, "survives/not-redundant")] : [];
 
   // Recovering from a region failure includes managing the rebuilt clusters, as it does in the failure table.
-  const judge = (row: FailureAnalysisRow) => (row.outcome === "taken-over-with-more" ? "more" : judgeTolerance(row));
-  const verdicts = (["no", "more", "yes"] as const).flatMap((verdict) => {
+  const judge = (row: FailureAnalysisRow) => {
+    if (row.outcome === "taken-over-with-more") return "more";
+    const verdict = judgeTolerance(row);
+    return verdict === "yes" && row.scope === "site" && row.missing.vcpu > 0 ? "short" : verdict;
+  };
+  const verdicts = (["no", "more", "short", "yes"] as const).flatMap((verdict) => {
     const rows = worst.filter((row) => !countExceededLimits(row) && judge(row) === verdict);
     const scopes = rows.map(({scope}) => failureScopeLabels[scope]);
-    return scopes.length ? formatMessage(catalog, `survives/${verdict}`, {scopes}) : [];
+    return scopes.length ? formatMessage(catalog, `survives/${verdict}`, {scopes, vcpu: rows[0]?.missing.vcpu}) : [];
   });
 
   return [...warning, ...overLimit, ...verdicts].join(" ");

@@ -214,6 +214,7 @@ function writeLead(forecast: GrowthForecast): string {
     formatMessage(catalog, "answer/room", {
       ...ceiling,
       bottleneck: nameBottleneck(initial.within(), initial, catalog),
+      managers: hasHosts && countPlannedManagers(forecast),
       grows: hardwareGrowsAt,
       first: managersComeFirst && management.clusters
     });
@@ -299,6 +300,7 @@ export function describeCapacity(forecast: GrowthForecast, {initial} = getRunway
   const capacity = ceiling
     ? formatMessage(catalog, "answer/room", {
         clusters: ceiling.clusters,
+        managers: hosts && countPlannedManagers(forecast),
         bottleneck: nameBottleneck(initial.within(), initial, catalog)
       })
     : formatMessage(catalog, "answer/endless");

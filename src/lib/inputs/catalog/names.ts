@@ -750,6 +750,7 @@ export type MessageId =
   | "survives/more"
   | "survives/no"
   | "survives/not-redundant"
+  | "survives/short"
   | "survives/yes"
   | "takeover-limits"
   | "takeover/beyond-limits"

@@ -23,7 +23,7 @@ export function countClustersWithinBudget(scenario: Scenario, tables: Catalog, t
 
   const catalog = withDate(tables, scenario, today);
   const exceedsAt = (count: number) => {
-    const forecast = buildForecast(resolveForecastInputs(scaleScenarioToClusterCount(scenario, count), today), catalog);
+    const forecast = buildForecast(resolveForecastInputs(startWith(count, scenario), today), catalog);
     return (
       [...findRequirementMisses(listPeaks(forecast), catalog, ["budget"]), ...checkTotalBudget(forecast)].length > 0
     );
@@ -43,6 +43,21 @@ export function countClustersWithinBudget(scenario: Scenario, tables: Catalog, t
     if (!larger) return covered;
     covered = search(larger, larger + 1, exceeds);
   }
+}
+
+/** Starts a forecast with another fleet. A growth target that this fleet has passed is raised, so that it does not shrink. */
+function startWith(count: number, scenario: Scenario): Scenario {
+  const {clusters, to, milestones} = scenario;
+  const isPassed = (target: number) => target >= clusters && target < count;
+  return {
+    ...scaleScenarioToClusterCount(scenario, count),
+    to: to !== "none" && isPassed(to) ? count : to,
+    milestones: milestones.map((point) => {
+      if (!isPassed(point.clusters)) return point;
+      const machines = point.machines && Math.round((point.machines * count) / point.clusters);
+      return {...point, clusters: count, ...(machines && {machines})};
+    })
+  };
 }
 
 /** Returns a phrase such as "The budget covers up to 185 clusters". */

@@ -28,7 +28,7 @@ import {
   type UndatedItem
 } from "./item.js";
 import {addDates, hasLeadTime, waitForServers} from "./ledger.js";
-import {getOrder, type Ledger} from "./schedule.js";
+import {getOrder, type Ledger, listOrders} from "./schedule.js";
 
 export interface PendingOrder extends Omit<ApprovedOrder, "order"> {
   /** The start of the approved plan, or the end of the lead time if that is later. */
@@ -140,6 +140,9 @@ export function getFirstOrder(forecast: GrowthForecast): FirstOrder<OrderItem> {
   return {
     items: getOrder(forecast, 0),
     approved: listPendingItems(forecast),
+    due: listOrders(forecast)
+      .flatMap(({month, isDue, items}) => (month > 0 && isDue ? items : []))
+      .filter(({kind, quantity}) => quantity > 0 && (kind === "server" || kind === "drives")),
     ...countLicenses(forecast.periods[0].plan, forecast.catalog)
   };
 }
