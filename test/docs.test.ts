@@ -185,7 +185,12 @@ describe("the manual's examples", () => {
       "reaches # clusters within a year, and then needs # vCPU"
     ],
     ["model", firstOrder, /Capacity: (\d+) clusters, limited by platform worker pod slots/, "capacity of # clusters"],
-    ["model", "plan --clusters 5000 --regions 3 --basis guide", /recommends (\d+)/, "three regions get # management"],
+    [
+      "contributing/sizing-rules",
+      "plan --clusters 5000 --regions 3 --basis guide",
+      /recommends (\d+)/,
+      "three regions get # management"
+    ],
     [
       "storage-and-network",
       "bom --clusters 300 --table storage",

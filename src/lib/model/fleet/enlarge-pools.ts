@@ -142,12 +142,15 @@ function enlargePools(
       return resizePool(reference, {storageGB: planned(pool.storageGB)});
     if (!reference || !lacksNodes(own)) return keepPool(pool, reference, own);
 
-    // Workers that are not built yet cost nothing to replace.
-    const isFree = isDraft && !demand.context.catalog.usesVersion14Sizing;
-    if (isFree && !isQuorumPool(pool.role) && !pool.choice && !hasSameSize(reference, pool)) return reference;
+    // Workers that are not built yet cost nothing to replace, so the premium favors their new size instead.
+    const {catalog} = demand.context;
+    const premium = 1 + getRuleFraction(catalog, "worker-replace-premium");
+    const isFree = isDraft && !catalog.usesVersion14Sizing;
+    if (isFree && !isQuorumPool(pool.role) && !pool.choice && !hasSameSize(reference, pool))
+      return addNodesOfSameSize(pool, reference, 1 / premium, deployed, demand) ?? reference;
 
     const replacement = avoidShrinking(reference, pool);
-    return addNodesOfSameSize(pool, replacement, deployed, demand) ?? replacement;
+    return addNodesOfSameSize(pool, replacement, premium, deployed, demand) ?? replacement;
   });
 }
 
@@ -193,18 +196,18 @@ function contradictsSettings(
   });
 }
 
-/** Adds nodes to an automatic worker pool until it carries its load, unless `replacement` is clearly cheaper. */
+/** Adds nodes to an automatic worker pool until it carries its load, unless it then costs over `maxRatio` times `replacement`. */
 function addNodesOfSameSize(
   pool: NodePool,
   replacement: NodePool,
+  maxRatio: number,
   pools: readonly NodePool[],
   demand: ClusterDemand
 ): NodePool | undefined {
   if (isQuorumPool(pool.role) || pool.choice || demand.prescribedPools()) return undefined;
   if (hasSameSize(pool, replacement)) return undefined;
 
-  const tolerance = 1 + getRuleFraction(demand.context.catalog, "worker-replace-premium");
-  const most = (tolerance * countMachines(pool) * pricePools([replacement], demand)) / pricePools([pool], demand);
+  const most = (maxRatio * countMachines(pool) * pricePools([replacement], demand)) / pricePools([pool], demand);
   if (!Number.isFinite(most)) return undefined;
 
   const withCount = (count: number): NodePool => {

@@ -121,9 +121,19 @@ function getVmPoolRules(
   const isSmall = ({nodes}: PoolNodes) =>
     branchOnModelValues((count, most) => count <= most, toLikely(nodes), rule("small-pool-nodes"));
   if (role === "observability") {
+    const cap = {vcpu: rule("receive-node-vcpu"), memoryGiB: rule("thanos-memory-cap")};
+    // A list of sizes with gaps can round a node up to several times what its ingester uses.
+    const exceedsCap = (usual: PoolNodes) =>
+      (["vcpu", "memoryGiB"] as const).some((key) =>
+        branchOnModelValues((size, most) => size > most, toLikely(usual[key]), cap[key])
+      );
     const ingesterNode = runsReceive(demand, context) && {
-      maxSize: {vcpu: rule("receive-node-vcpu"), memoryGiB: rule("thanos-memory-cap")},
-      getFloor: (usual: PoolNodes) => (isSmall(usual) ? minimum : undefined)
+      maxSize: cap,
+      getFloor(usual: PoolNodes) {
+        if (isSmall(usual)) return minimum;
+        if (getBareMetalSize(context)) return undefined;
+        return exceedsCap(usual) ? minimum : usual;
+      }
     };
     return {...growing, minNodes: rule("prometheus-replicas"), ...ingesterNode};
   }
