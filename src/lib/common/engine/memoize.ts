@@ -26,8 +26,8 @@ function createNode<T>(): CacheNode<T> {
  * Returns a version of a function that caches its result for each combination of arguments. Objects are compared by
  * identity and held weakly, so their results are garbage-collected with them.
  *
- * @param getKeys Returns the cache keys for a call. By default, the keys are the arguments. Use it only for a cache
- *   that is local to one calculation, because nothing checks that the keys cover what the function reads.
+ * @param getKeys Returns the cache keys for a call. By default, the keys are the arguments. Nothing checks that other
+ *   keys cover what the function reads, so use it only for a local cache or to serialize whole arguments.
  * @param maxPrimitiveKeys The most primitive values to cache for one argument. Exceeding it evicts all of them.
  */
 export function memoize<Args extends unknown[], T>(

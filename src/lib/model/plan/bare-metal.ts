@@ -2,7 +2,7 @@
 
 import {sort, sum} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
-import {isSameData, memoizeByValue} from "../../common/engine/memoize-by-value.js";
+import {isSameData} from "../../common/engine/memoize-by-value.js";
 import {evaluateAsNumbers, toNumbersFromOneSample} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
@@ -17,6 +17,7 @@ import {type Design, listClusters, type PlanConstraints} from "../design/design.
 import {findLargestFleet} from "../fleet/lookahead.js";
 import {resolveDesign} from "../fleet/resolve-design.js";
 import {holds} from "../nodes/node-catalog.js";
+import {cacheChoice} from "./choice-cache.js";
 
 /**
  * Returns a catalog that knows the server size of a bare-metal plan. It is that of the given model, or else the size
@@ -34,7 +35,7 @@ export function withServerSize(
   if (!pricing) return catalog;
 
   const size = evaluateAsNumbers(() =>
-    serverModel === undefined ? getSizeChooser(catalog)(scenario) : describeServer(serverModel, pricing).size
+    serverModel === undefined ? chooseSize(scenario, catalog) : describeServer(serverModel, pricing).size
   );
   return !size || isSameData(size, catalog.serverSize) ? catalog : deriveCatalog(catalog, size.vcpu, size.memoryGiB);
 }
@@ -64,28 +65,25 @@ function listServers(pricing: PricingContext): Server[] {
   );
 }
 
-const getSizeChooser = memoize((catalog: Catalog) =>
-  memoizeByValue((scenario: Scenario): NodeShape | undefined => {
-    const pricing = createPricingContext(scenario, catalog);
-    const servers = pricing ? listServers(pricing) : [];
-    const last = servers.at(-1);
-    if (!last || servers.length === 1) return last?.size;
+const chooseSize = cacheChoice((scenario, catalog): NodeShape | undefined => {
+  const pricing = createPricingContext(scenario, catalog);
+  const servers = pricing ? listServers(pricing) : [];
+  const last = servers.at(-1);
+  if (!last || servers.length === 1) return last?.size;
 
-    const fleet = findLargestFleet("horizon", scenario, catalog);
-    const countNodes = (size: NodeShape) =>
-      countBareMetalNodes(fleet, deriveCatalog(catalog, size.vcpu, size.memoryGiB));
+  const fleet = findLargestFleet("horizon", scenario, catalog);
+  const countNodes = (size: NodeShape) => countBareMetalNodes(fleet, deriveCatalog(catalog, size.vcpu, size.memoryGiB));
 
-    // No server needs fewer nodes than the largest, so the costlier ones are ruled out without counting.
-    const fewest = countNodes(last.size);
-    let best = {size: last.size, usd: fewest * last.monthlyUsd};
-    for (const {size, monthlyUsd} of servers) {
-      if (Number.isFinite(fewest) && fewest * monthlyUsd >= best.usd) break;
-      const usd = countNodes(size) * monthlyUsd;
-      if (usd < best.usd) best = {size, usd};
-    }
-    return best.size;
-  })
-);
+  // No server needs fewer nodes than the largest, so the costlier ones are ruled out without counting.
+  const fewest = countNodes(last.size);
+  let best = {size: last.size, usd: fewest * last.monthlyUsd};
+  for (const {size, monthlyUsd} of servers) {
+    if (Number.isFinite(fewest) && fewest * monthlyUsd >= best.usd) break;
+    const usd = countNodes(size) * monthlyUsd;
+    if (usd < best.usd) best = {size, usd};
+  }
+  return best.size;
+});
 
 /** Counts the on-premises nodes of a fleet. The count is infinite if a node is larger than the catalog's server. */
 function countBareMetalNodes(fleet: Scenario, catalog: Catalog): number {

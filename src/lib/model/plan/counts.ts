@@ -1,6 +1,5 @@
 // Chooses the number of management clusters where prices decide it.
 
-import {memoize} from "../../common/engine/memoize.js";
 import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
@@ -8,6 +7,7 @@ import type {Scenario} from "../../inputs/scenario/fields.js";
 import {usesNewOnPremServers} from "../../inputs/scenario/scenario.js";
 import type {Counts} from "../design/design.js";
 import {planAsGiven, planWithoutStock} from "./assemble.js";
+import {cacheChoice} from "./choice-cache.js";
 import {chooseFailoverCounts, weighsFailoverReserve} from "./failover-count.js";
 import {chooseHubCounts, estimateTcoOnServers, leavesCountToPrices} from "./hub-count.js";
 import {getCountInputs} from "./legacy-sizing.js";
@@ -17,18 +17,16 @@ import type {Plan} from "./values.js";
 /** Returns the number of management clusters of each subfleet, if prices make it more than the fewest. */
 export function findHubCounts(scenario: Scenario, catalog: Catalog): Counts | undefined {
   const isPriced = leavesCountToPrices(scenario) || (weighsFailoverReserve(scenario) && catalog.prices);
-  return isPriced ? getHubChooser(catalog)(scenario) : undefined;
+  return isPriced ? chooseCounts(scenario, catalog) : undefined;
 }
 
-const getHubChooser = memoize((tables: Catalog) =>
-  memoizeByValue((given: Scenario) =>
-    evaluateAsNumbers(() => {
-      const {scenario, catalog} = getCountInputs(given, tables);
-      const getTco = memoizeByValue((minCounts: Counts) => estimateTco(planAsGiven(scenario, catalog, {minCounts})));
-      const hubs = leavesCountToPrices(scenario) ? chooseHubCounts(scenario, catalog, getTco) : undefined;
-      return weighsFailoverReserve(scenario) ? chooseFailoverCounts(scenario, catalog, getTco, hubs) : hubs;
-    })
-  )
+const chooseCounts = cacheChoice((given, tables) =>
+  evaluateAsNumbers(() => {
+    const {scenario, catalog} = getCountInputs(given, tables);
+    const getTco = memoizeByValue((minCounts: Counts) => estimateTco(planAsGiven(scenario, catalog, {minCounts})));
+    const hubs = leavesCountToPrices(scenario) ? chooseHubCounts(scenario, catalog, getTco) : undefined;
+    return weighsFailoverReserve(scenario) ? chooseFailoverCounts(scenario, catalog, getTco, hubs) : hubs;
+  })
 );
 
 /** Estimates a new plan's TCO in USD, to compare designs. It is NaN if a price is missing. */

@@ -3,7 +3,6 @@
 
 import {least, sum} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
-import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
 import {evaluateAsNumbers, toNumberFromOneSample} from "../../common/engine/value.js";
 import {getModelParameterRow, getRuleFraction} from "../../inputs/catalog/lookup.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
@@ -17,6 +16,7 @@ import {hasBuiltClusters} from "../fleet/lookahead.js";
 import {computeTierShareOfOneWorkerNode} from "../nodes/dedicated-nodes.js";
 import {isPlatformOnControlPlane} from "../nodes/vendor-sizes.js";
 import {planAsGiven} from "./assemble.js";
+import {cacheChoice} from "./choice-cache.js";
 import {estimateTco} from "./counts.js";
 import {getPlanOrigin} from "./origin.js";
 import type {Plan} from "./values.js";
@@ -25,7 +25,7 @@ const settingByTier = {controllers: "controllerNodes", observability: "observabi
 
 /** Returns the tier whose dedicated nodes clearly lower a new plan's TCO, or `null` if there is none. */
 export function findEarlyTier(scenario: Scenario, catalog: Catalog): WorkerTier | null {
-  return leavesTiersToPrices(scenario, catalog) ? getTierChooser(catalog)(scenario) : null;
+  return leavesTiersToPrices(scenario, catalog) ? chooseTier(scenario, catalog) : null;
 }
 
 /** Elsewhere, cost follows the size of the workers, so a tier that adds nodes cannot save much. */
@@ -64,21 +64,19 @@ export function listTiersToPrice(planned: Plan): WorkerTier[] {
   });
 }
 
-const getTierChooser = memoize((catalog: Catalog) =>
-  memoizeByValue((scenario: Scenario): WorkerTier | null => {
-    const shared = planAsGiven(scenario, catalog, {});
-    const tiers = listTiersToPrice(shared);
-    if (!tiers.length) return null;
+const chooseTier = cacheChoice((scenario, catalog): WorkerTier | null => {
+  const shared = planAsGiven(scenario, catalog, {});
+  const tiers = listTiersToPrice(shared);
+  if (!tiers.length) return null;
 
-    return evaluateAsNumbers(() => {
-      // A smaller control plane can also lower the count, which saved plans, slider bands and the scale map rely on.
-      const getTco = memoize((earlyTier: WorkerTier) => {
-        const planned = planAsGiven(scenario, catalog, {earlyTier});
-        return planned.management.clusters === shared.management.clusters ? estimateTco(planned) : Infinity;
-      });
-      const cheapest = least(tiers, (tier) => getTco(tier));
-      const limit = (1 - getRuleFraction(catalog, "early-tier-saving")) * estimateTco(shared);
-      return cheapest && getTco(cheapest) < limit ? cheapest : null;
+  return evaluateAsNumbers(() => {
+    // A smaller control plane can also lower the count, which saved plans, slider bands and the scale map rely on.
+    const getTco = memoize((earlyTier: WorkerTier) => {
+      const planned = planAsGiven(scenario, catalog, {earlyTier});
+      return planned.management.clusters === shared.management.clusters ? estimateTco(planned) : Infinity;
     });
-  })
-);
+    const cheapest = least(tiers, (tier) => getTco(tier));
+    const limit = (1 - getRuleFraction(catalog, "early-tier-saving")) * estimateTco(shared);
+    return cheapest && getTco(cheapest) < limit ? cheapest : null;
+  });
+});
