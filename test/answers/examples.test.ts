@@ -56,6 +56,16 @@ test("the growth path lists the month in which it enters another area of the map
   expect(buildGrowthTimeline(path).find(({text}) => text.includes("6 management"))?.date).toBe(path[entry]?.date);
 });
 
+test("the growth path lists an area once, even if it leaves and enters it again", () => {
+  const fleet = {clusters: 500, machines: 10_000, tier: "large", managementClusters: 2, problem: ""} as const;
+  const path = [2, 4, 2, 4, 4].map((startingClusters, index) => ({
+    ...fleet,
+    startingClusters,
+    date: `2027-0${index + 1}-01`
+  }));
+  expect(buildGrowthTimeline(path).map(({date}) => date)).toEqual(["2027-01-01", "2027-02-01", "2027-05-01"]);
+});
+
 test("the RTO is judged on the first order's hardware, as the layout table's failover column is", async () => {
   const regions = ["Frankfurt", "Dublin"].map((name) => ({name, share: 0.5}));
   const fleet = {clusters: 140, machines: 3_100, regions, provider: "vsphere", hosts: "new", horizon: 12} as const;

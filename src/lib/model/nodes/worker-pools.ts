@@ -132,7 +132,9 @@ function getVmPoolRules(
       getFloor(usual: PoolNodes) {
         if (isSmall(usual)) return minimum;
         if (getBareMetalSize(context)) return undefined;
-        return exceedsCap(usual) ? minimum : usual;
+        if (exceedsCap(usual)) return minimum;
+        // A VM has its final size already, but an instance type can be larger than the size that was counted.
+        return getNodeCatalog(context).sizes ? undefined : usual;
       }
     };
     return {...growing, minNodes: rule("prometheus-replicas"), ...ingesterNode};

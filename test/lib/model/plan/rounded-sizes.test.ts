@@ -28,3 +28,9 @@ test("a first order adds a controller node instead of moving to 256 GiB VMs", ()
   const fleet = {clusters: 2_181, machines: 26_172, regions, provider: "metal3", sizedFor: "first-order"} as const;
   expect(findPool({...fleet, vmSizes}, "controllers")?.memoryGiB.plan).toBe(32);
 });
+
+test("Thanos Receive VMs do not double their vCPU to save one node", () => {
+  const regions = [0.6, 0.4].map((share, index) => ({name: `r${index}`, share}));
+  const bank = {clusters: 420, machines: 7_500, growthPercent: 25, regions, survive: "region", hosts: "new"} as const;
+  expect(findPool({...bank, centraliseMetrics: true, sizedFor: "first-order"}, "observability")?.vcpu.plan).toBe(8);
+});
