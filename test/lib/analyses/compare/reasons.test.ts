@@ -62,6 +62,15 @@ describe("the reason for a tier", () => {
     expect(explain(fleet, {scrapeSeconds: 10}).join()).toContain("the change is largest in Frankfurt, where");
   });
 
+  test("names the series if monitoring outgrows the shared workers of one region", () => {
+    const fleet: ScenarioInput = {...twoRegions, machines: 9_000, centraliseMetrics: true};
+    const countPools = (machines: number) =>
+      planBom({...fleet, machines}, onprem).ordered.bill.filter(({role}) => role === "observability").length;
+
+    expect([9_000, 20_000].map(countPools)).toEqual([1, 2]);
+    expect(explain(fleet, {machines: 20_000})[0]).toMatch(/^Observability needs more .* in Madrid.* active series$/);
+  });
+
   test("says why the series fall without centralized metrics", () => {
     expect(explain(withThanos, {centraliseMetrics: false}).join()).toContain(
       "no longer ingests the workload clusters'"

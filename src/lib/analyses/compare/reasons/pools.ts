@@ -127,9 +127,12 @@ function findPoolChange(tier: BomTier, clusters: Pair<Cluster>): PoolChange | un
   const direction = after > before ? 1 : -1;
   const [smaller, larger] = fromSmaller(clusters, direction);
   const pool = findPool(tier, smaller);
-  const pools = larger.pools.map((other) => (other.role === pool?.role ? pool : other));
+  // Monitoring can get its own pool because it outgrew the one that it shared.
+  const isSplitOff = !pool && tier.id === "observability";
+  const role = isSplitOff ? assignWorkloadsToPools(smaller.pools, smaller.sized.context).monitoring : tier.id;
+  const pools = isSplitOff ? smaller.pools : larger.pools.map((other) => (other.role === pool?.role ? pool : other));
   const overloaded = measurePools(pools, larger.sized.clusterDemand).filter(
-    (usage) => usage.role === tier.id && isPoolOverloaded(usage)
+    (usage) => usage.role === role && isPoolOverloaded(usage)
   );
   return {clusters, direction, shortages: resources.filter(({id}) => overloaded.some(({resource}) => resource === id))};
 }
@@ -144,9 +147,11 @@ function describeCause(tier: BomTier, change: PoolChange, subject: string, whatI
   const {clusters, direction} = change;
   const homes = mapPair(clusters, ({pools, sized}) => assignWorkloadsToPools(pools, sized.context));
   const [fewer, more] = fromSmaller(homes, direction);
+  const isForMonitoring = tier.id === "observability";
+  const runsMonitoring = isForMonitoring || homes.every(({monitoring}) => monitoring === tier.id);
   const names = {monitoring: "monitoring", controllers: "the controllers"};
   const gained = (["monitoring", "controllers"] as const).filter(
-    (key) => more[key] === tier.id && fewer[key] !== tier.id
+    (key) => more[key] === tier.id && fewer[key] !== tier.id && !(isForMonitoring && key === "monitoring")
   );
   const [hadEtcd, hasEtcd] = mapPair(clusters, (cluster) => Boolean(findPool(tier, cluster)?.hostsEtcd));
   const pods = [
@@ -159,7 +164,7 @@ function describeCause(tier: BomTier, change: PoolChange, subject: string, whatI
     pods.length > 0 && `these nodes ${direction > 0 ? "now" : "no longer"} run ${formatList(pods)}`,
     direction * (hasZones - hadZones) > 0 &&
       `the nodes ${direction > 0 ? "must" : "no longer have to"} carry the whole load with a zone down, not just one node`,
-    describeLoad(tier, change, homes[1].monitoring === tier.id && homes[0].monitoring === tier.id, subject, whatIf)
+    describeLoad(tier, change, runsMonitoring, subject, whatIf)
   ];
   return causes.filter(Boolean).join(", and ");
 }
