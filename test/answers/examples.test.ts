@@ -15,6 +15,8 @@ import {
 } from "../../src/lib/analyses/growth/headline.js";
 import {describeNextOrder} from "../../src/lib/analyses/growth/next-order.js";
 import {getRunway} from "../../src/lib/analyses/growth/runway.js";
+import {editPools, lockHardware} from "../../src/lib/analyses/hardware/edits.js";
+import {listPoolRows} from "../../src/lib/analyses/hardware/pool-rows.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {initialExampleScenario} from "../../src/lib/inputs/scenario/scale-tiers.js";
 import type {BomPlan} from "../../src/lib/model/plan/bom-plan.js";
@@ -241,3 +243,47 @@ test.each<ScenarioInput>([{to: 200}, {mode: "milestones", milestones: [{date: "2
     ]);
   }
 );
+
+describe("a standby that is larger than the other management cluster in its region", () => {
+  const regions = [
+    {name: "eu", share: 0.2},
+    {name: "us", share: 0.8}
+  ];
+  const plan = openPlan({clusters: 800, regions, layout: "regional", failoverReserve: "standby"}, TODAY);
+  const countWorkers = ({bom}: OpenPlan) =>
+    bom().ordered.bill.flatMap(({role, nodes}) => (role === "platform" ? nodes.plan : []));
+
+  test("keeps its pools when the plan is locked", async () => {
+    const [eu = 0, , us] = countWorkers(plan);
+    const locked = plan.change(lockHardware(plan.bom(), plan.catalog));
+
+    expect(us).toBeGreaterThan(eu);
+    expect(countWorkers(locked)).toEqual([eu, us, us]);
+    expect((await locked.run("plan --fail-on hard")).over).toBe("");
+  });
+
+  test("follows the choice for its region until it has its own", () => {
+    const chosen = plan.change({pools: ["platform=20", "platform@eu=15"]});
+    const {ordered} = chosen.bom();
+    const edits = listPoolRows(ordered, plan.catalog)
+      .filter(({id}) => id === "mc2-platform")
+      .map((row) => [row, {count: 18}] as const);
+
+    expect(countWorkers(chosen)).toEqual([15, 15, 20]);
+    expect(countWorkers(plan.change({pools: editPools(ordered, plan.catalog, edits)}))).toEqual([15, 18, 20]);
+  });
+});
+
+test("the guide's sizing warns if its nodes cannot hold the fleet's metrics", async () => {
+  const plan = openPlan({clusters: 500, basis: "guide", centraliseMetrics: true}, TODAY);
+  const warns = async ({run}: OpenPlan) => (await run("plan --format table")).output.includes("[guide-below-demand]");
+
+  expect([await warns(plan), await warns(plan.change({metricsFilter: "all"}))]).toEqual([false, true]);
+});
+
+test.each([5, 60])("the larger of both sizing methods has disks for the volumes of %i clusters", (clusters) => {
+  const plan = openPlan({clusters, basis: "larger", centraliseMetrics: true}, TODAY);
+  const locked = plan.change(lockHardware(plan.bom(), plan.catalog));
+
+  expect(locked.bom().ordered.evaluation.violations.pools).toEqual([]);
+});

@@ -106,9 +106,11 @@ export function findChangesOnLock(input: ScenarioInput): string[] {
   if (hasOwnedPools(planned)) return [];
 
   const locked = planScenario({...input, ...lockHardware(withoutOrder(planned), getCatalog(input))});
+  // The shortfall of a pool from the NKP scaling guide is a warning, which locking moves to the pool's line.
+  const warning = listNotices(planned).find(({code}) => code === "guide-below-demand")?.message ?? "";
   const describe = (other: Plan) =>
-    buildBom(other).lines.map(({id, quantity, item, vcpu, memoryGiB, diskGiB, amortized, shortfall}) =>
-      [id, quantity, item, vcpu, memoryGiB, diskGiB, amortized, shortfall].join(" ")
+    buildBom(other).lines.map(({id, quantity, item, vcpu, memoryGiB, diskGiB, amortized, shortfall = ""}) =>
+      [id, quantity, item, vcpu, memoryGiB, diskGiB, amortized, warning.includes(shortfall) ? "" : shortfall].join(" ")
     );
   const [before, after] = [describe(planned), describe(locked)];
   return [

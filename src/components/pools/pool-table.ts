@@ -14,6 +14,7 @@ import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {type Scenario, scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import {showListedPrices, storeListedPrices} from "../../lib/inputs/scenario/input-units.js";
 import {GLOBAL_REGION, parseFieldText} from "../../lib/inputs/scenario/parse.js";
+import {getSelectedRegion} from "../../lib/inputs/scenario/pool-choices.js";
 import {usesBareMetalNodes} from "../../lib/inputs/scenario/scenario.js";
 import {rateSettingKeys} from "../../lib/model/cost/pricing.js";
 import {findHardwareChoiceProblems} from "../../lib/model/nodes/choice-problems.js";
@@ -76,7 +77,8 @@ export function createPoolTable(showsPool?: (row: PoolRow) => boolean): Updatabl
     const poolGroups = groupPoolRows(allRows, byRegion);
     const bodies = poolGroups.flatMap((poolGroup, position) => {
       const groupName = describeGroup(poolGroup);
-      const options = getSizeOptions(poolGroup.regions[0] ?? "", view.plan.scenario, catalog);
+      const region = getSelectedRegion(poolGroup.regions[0] ?? "", view.plan.scenario.regions);
+      const options = getSizeOptions(region, view.plan.scenario, catalog);
       const shown = poolGroup.pools
         .filter(([row]) => !showsPool || showsPool(row))
         .map((rows) => {

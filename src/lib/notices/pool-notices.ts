@@ -2,17 +2,23 @@
 
 import {greatest, groups, rollup} from "d3-array";
 import {GB_PER_GIB} from "../common/engine/formula-compiler.js";
+import {toLikelyNumber} from "../common/engine/value.js";
 import {formatList, formatNumber} from "../common/text/format.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {getBomRoleDisplayName} from "../inputs/catalog/vocabulary.js";
 import {scenarioFields} from "../inputs/scenario/fields.js";
 import type {PoolChoice} from "../inputs/scenario/pool-choices.js";
 import {CANARY_ENVIRONMENT, formatPoolChoice, listPoolChoices} from "../inputs/scenario/pool-choices.js";
+import {getSizingMethodTraits} from "../model/base/basis-traits.js";
 import type {Notice} from "../model/base/bill.js";
 import {hasCanaryCluster, listEnvironmentsOfSubfleet} from "../model/base/environments.js";
+import {isOwnedPool} from "../model/design/design.js";
+import {compareWithLoad, isPoolOverloaded, type PoolUsage} from "../model/evaluation/pool-usage.js";
 import type {PoolViolation} from "../model/evaluation/violations.js";
 import {isBlockingPool} from "../model/evaluation/violations.js";
 import {findHardwareChoiceProblems} from "../model/nodes/choice-problems.js";
+import {assignWorkloadsToPools} from "../model/nodes/pool-pods.js";
+import {getPlanOrigin} from "../model/plan/origin.js";
 import type {TraceablePlan} from "../model/plan/values.js";
 import {createNotice} from "./notice.js";
 
@@ -34,7 +40,7 @@ export function findPoolShortfalls({
 }
 
 /** Says what a pool lacks, such as "Each node needs 10.4 vCPU with headroom, and has 8". */
-export function describePoolShortfall({resource, required, available, oversizedPod}: PoolViolation): string {
+export function describePoolShortfall({resource, required, available, oversizedPod}: PoolUsage): string {
   const roundUp = (amount: number) => formatNumber(Math.ceil(10 * amount - 1e-6) / 10);
   if (oversizedPod)
     return `${oversizedPod.name} needs a node with ${roundUp(oversizedPod.vcpu)} vCPU and ${roundUp(oversizedPod.memoryGiB)} GiB`;
@@ -62,6 +68,29 @@ export function describeUndersizedPools(plan: PlanWithPools, catalog: Catalog): 
   });
 }
 
+/** Warns if the guide's nodes cannot hold centralized metrics. The limits check its control plane and controllers. */
+function describeUndersizedGuidePool(plan: PlanWithPools, catalog: Catalog): Notice[] {
+  const {scenario} = plan;
+  if (!getSizingMethodTraits(scenario).usesScaleTiers || !scenario.centraliseMetrics) return [];
+
+  const {sizing, planned} = getPlanOrigin(plan);
+  const clusters = planned.design.subfleets.flatMap((subfleet) => subfleet.clusters);
+  const usages = sizing.sized.flatMap(({clusterDemand, context}, index) => {
+    const pools = clusters[index]?.pools ?? [];
+    const {monitoring} = assignWorkloadsToPools(pools, context);
+    const pool = pools.find(({role}) => role === monitoring);
+    if (!pool || pool.choice || isOwnedPool(pool)) return [];
+
+    // Like a chosen count, the guide's count does not follow the number of ingesters.
+    return compareWithLoad({...pool, choice: {count: toLikelyNumber(pool.nodes)}}, pools, clusterDemand);
+  });
+  const worst = greatest(usages.filter(isPoolOverloaded), ({utilization}) => utilization);
+  if (!worst) return [];
+
+  const params = {pool: getBomRoleDisplayName(worst.role), shortfall: describePoolShortfall(worst)};
+  return [createNotice(catalog, "guide-below-demand", params)];
+}
+
 export function buildPoolNotices(plan: PlanWithPools, catalog: Catalog): Notice[] {
   const ignored = findHardwareChoiceProblems(plan.scenario, catalog).map(({field, message}) =>
     createNotice(catalog, "hardware-ignored", {setting: scenarioFields[field].label, problem: message}, {field})
@@ -79,6 +108,7 @@ export function buildPoolNotices(plan: PlanWithPools, catalog: Catalog): Notice[
     !hasCanaryCluster(plan.scenario) && unused.some(({environment}) => environment === CANARY_ENVIRONMENT);
   return [
     ...describeUndersizedPools(plan, catalog),
+    ...describeUndersizedGuidePool(plan, catalog),
     ...ignored,
     ...(unused.length
       ? [createNotice(catalog, "pool-unused", {choices: unused.map(formatPoolChoice), lacksCanary})]

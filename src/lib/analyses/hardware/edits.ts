@@ -10,6 +10,7 @@ import {
   findPoolSettings,
   formatPoolChoices,
   formatPoolSelector,
+  getSelectedRegion,
   listPoolChoices,
   selectEnvironmentChoices
 } from "../../inputs/scenario/pool-choices.js";
@@ -63,7 +64,8 @@ function listPlacesWithoutPool(choices: readonly PoolChoice[], rows: readonly Po
 /** Returns what the user chose for a pool, as it was entered. */
 function getChosenSettings({location: {pool, environment = "", region = ""}}: PoolRow, {scenario}: Plan): PoolSettings {
   const parents = listEnvironmentsOfSubfleet(environment, scenario);
-  return findPoolSettings(selectEnvironmentChoices(scenario.pools, parents), pool, region) ?? {};
+  const choices = selectEnvironmentChoices(scenario.pools, parents);
+  return findPoolSettings(choices, pool, getSelectedRegion(region, scenario.regions), region) ?? {};
 }
 
 /** Moves the settings that all regions of an environment share to one entry, and likewise for all environments. */

@@ -29,6 +29,17 @@ export interface PoolChoice extends PoolSelector, PoolSettings {}
 /** The name that selects the canary management cluster in place of an environment. */
 export const CANARY_ENVIRONMENT = "canary";
 
+const STANDBY_SUFFIX = ".standby";
+
+/** Returns the name that selects a region's standby in place of the region, such as "eu.standby". */
+export const nameStandby = (region: string): string => region + STANDBY_SUFFIX;
+
+/** Returns the region that a selector's name refers to, whether it names that region or its standby. */
+export const getSelectedRegion = (name: string, regions: readonly {readonly name: string}[]): string =>
+  regions.some((region) => region.name === name)
+    ? name
+    : (regions.find((region) => nameStandby(region.name) === name)?.name ?? name);
+
 /** The roles of the BOM lines whose hardware can be chosen. Appliances and buckets have no choice of nodes. */
 export const poolRoles: readonly BomComponentRole[] = bomTiers
   .filter(({scope, id}) => scope !== "region" && id !== "object-storage")
@@ -163,13 +174,17 @@ export function selectEnvironmentChoices(pools: readonly string[], names: readon
   );
 }
 
-/** Returns what the user chose for a pool in a region, or `undefined` if it is automatic. A named region wins. */
+/**
+ * Returns what the user chose for a pool, or `undefined` if it is automatic.
+ *
+ * @param places The pool's region, and then its standby if the pool belongs to one. The last name wins.
+ */
 export function findPoolSettings(
   pools: readonly string[],
   pool: BomComponentRole,
-  region: string
+  ...places: string[]
 ): PoolSettings | undefined {
   const choices = listPoolChoices(pools).filter((choice) => choice.pool === pool && !choice.environment);
-  const matching = [undefined, region].flatMap((name) => choices.filter((choice) => choice.region === name));
+  const matching = [undefined, ...places].flatMap((name) => choices.filter((choice) => choice.region === name));
   return matching.length ? mergePoolSettings(matching) : undefined;
 }

@@ -413,6 +413,12 @@ export interface ManagementClusterFleetShare extends ClusterAndMachineCounts {
   readonly hasReceive?: true;
 }
 
+/** The share that a management cluster is sized for. */
+export interface SizedShare extends ManagementClusterFleetShare {
+  /** The name that selects the pools of a standby that is larger than the other management clusters of its region. */
+  readonly place?: string | undefined;
+}
+
 type LoadUnit = (typeof scalingUnitIds)[number];
 
 /**

@@ -2,11 +2,12 @@
 // that a failure can leave it with, and the global tier gets a standby in a second region.
 
 import {ceilRatioFormula, maxFormula, sumValues} from "../../common/engine/common-formulas.js";
-import {figure, type ModelValue, toNumberBranchingOnSamples} from "../../common/engine/value.js";
+import {figure, type ModelValue, toNumberBranchingOnSamples, toNumberFromOneSample} from "../../common/engine/value.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
+import {nameStandby} from "../../inputs/scenario/pool-choices.js";
 import type {TraceableBomLine} from "../base/bill.js";
-import type {ClusterAndMachineCounts, ManagementClusterFleetShare, SizingContext} from "../base/context.js";
+import type {ClusterAndMachineCounts, ManagementClusterFleetShare, SizedShare, SizingContext} from "../base/context.js";
 import type {RegionClusterAndMachineCounts} from "../base/region-loads.js";
 import {distributeFleetAcrossRegions, listRegionsByLoad} from "../base/region-loads.js";
 import {type SizedManagementCluster, sizeManagementClusters} from "../cluster/size-cluster.js";
@@ -41,10 +42,17 @@ export function addFailoverReserve(
 function reserveOnStandby(
   shares: readonly ManagementClusterFleetShare[],
   regions: readonly RegionManagementAssignment[]
-): ManagementClusterFleetShare[] {
+): SizedShare[] {
   const region = regions.find(({hasStandby}) => hasStandby)?.name;
-  const standby = shares.findLast((share) => share.region === region);
-  return shares.map((share) => (share === standby ? {...share, ...takeLargest(shares, "on the standby")} : share));
+  const peers = shares.filter((share) => share.region === region);
+  const largest = takeLargest(shares, "on the standby");
+  // Shares that differ only by rounding get the same pools.
+  const isLarger = peers.every(
+    ({clusters}) => toNumberFromOneSample(largest.clusters) > toNumberFromOneSample(clusters) + 1
+  );
+  return shares.map((share) =>
+    share === peers.at(-1) ? {...share, ...largest, ...(isLarger && {place: nameStandby(share.region)})} : share
+  );
 }
 
 /** Gives the management clusters of each region the largest share that any covered failure leaves them with. */

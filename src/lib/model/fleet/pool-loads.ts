@@ -42,6 +42,7 @@ export interface PodUsage extends Readonly<Record<CpuOrMemoryKey, ModelValue>> {
 export interface PoolLoadSummary extends NodeUsageWithOneNodeDown {
   /** The name of the environment or customer. It is "canary" for the canary, and "" for any other shared pool. */
   readonly environment: string;
+  /** The region. A standby that is larger than the region's other management clusters has a name such as "eu.standby". */
   readonly region: string;
   /** The IDs of the BOM lines of this pool, one for each management cluster that has it. */
   readonly lineIds: readonly string[];
@@ -60,7 +61,7 @@ export function listPoolLoads({managed, design, demand}: ResolvedDesign): PoolLo
   const inClusters = flatGroup(
     clusters,
     ({environment}) => environment,
-    ({cluster}) => cluster.fleetShare.region
+    ({cluster}) => cluster.place ?? cluster.fleetShare.region
   ).flatMap(([environment, region, members]) => {
     const sized = members.map(({cluster}) => cluster);
     const largest = findLargestManagementCluster(sized) as SizedManagementCluster;

@@ -10,7 +10,7 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import type {PoolChoice} from "../../inputs/scenario/pool-choices.js";
-import {CANARY_ENVIRONMENT, listPoolChoices} from "../../inputs/scenario/pool-choices.js";
+import {CANARY_ENVIRONMENT, getSelectedRegion, listPoolChoices} from "../../inputs/scenario/pool-choices.js";
 import type {FieldValidationError} from "../../inputs/scenario/scenario.js";
 import {listCustomVmSizes} from "../../inputs/scenario/vm-sizes.js";
 import {listEnvironmentNames} from "../base/environments.js";
@@ -39,7 +39,7 @@ export function findHardwareChoiceProblems(scenario: Scenario, catalog: Catalog)
 
 function findSelectorProblem({pool, environment, region}: PoolChoice, scenario: Scenario): string | undefined {
   const regions = scenario.regions.map(({name}) => name);
-  if (region && region !== GLOBAL_REGION && !regions.includes(region))
+  if (region && region !== GLOBAL_REGION && !regions.includes(getSelectedRegion(region, scenario.regions)))
     return `must name one of the plan's regions, such as ${pool}@${regions[0]}=3, got ${quoteForMessage(region)}`;
 
   const names = listEnvironmentNames(scenario);

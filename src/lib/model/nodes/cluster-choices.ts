@@ -42,14 +42,14 @@ export const getPoolConstraint = (
 export const hasLockedPools = ({context, choices}: ClusterSizingInput): boolean =>
   context.scenario.lockHardware && choices.pools["control-plane"] !== undefined;
 
-/** Returns the choices for the management clusters in a region. */
-export function findClusterChoices(region: string, context: SizingContext): ClusterChoices {
+/** Returns the choices for the management clusters in a region, or for the standby that `place` names. */
+export function findClusterChoices(region: string, context: SizingContext, place = region): ClusterChoices {
   const unsoldTypes = listTypesNotSoldIn(region, context);
   const automatic = unsoldTypes.length ? {...NO_CHOICES, unsoldTypes} : NO_CHOICES;
   if (!context.scenario.pools.length) return automatic;
 
   const chosen = clusterPoolRoles.flatMap((role) => {
-    const choice = findHardwareChoice(role, region, context);
+    const choice = findHardwareChoice(role, region, context, place);
     return choice ? [[role, choice] as const] : [];
   });
   return chosen.length ? {...automatic, pools: Object.fromEntries(chosen)} : automatic;

@@ -4,7 +4,8 @@ import {maxFormula, roundSizeUpToIntegerFormula, sumFormula} from "../../common/
 import type {LowPlanHigh} from "../../common/engine/estimates.js";
 import {lowPlanHighKeys} from "../../common/engine/estimates.js";
 import type {ModelValue, Operand} from "../../common/engine/value.js";
-import {figure, holdsForAllSamples, toNumberFromOneSample} from "../../common/engine/value.js";
+import {figure, holdsForAllSamples, toLikely, toLowPlanHigh, toNumberFromOneSample} from "../../common/engine/value.js";
+import {isQuorumPool} from "../../inputs/scenario/pool-choices.js";
 import type {BomLineHardware} from "../base/bill.js";
 import {createBomLineHardware} from "../base/bill.js";
 import type {ClusterContext} from "../base/context.js";
@@ -32,6 +33,7 @@ import {
   sizeGeneralPurposeWorkerDiskGB,
   withHeadroom
 } from "./node-sizes.js";
+import {computeVolumesPerNode} from "./pool-load.js";
 import {getControllerTargets, getWorkerPoolLoad, type PoolRoles} from "./pool-pods.js";
 import {AUTOMATIC_POOL, buildPoolLine} from "./size-pool.js";
 import {applyVendorSizing, hasVendorRecommendedNodeSize, isPlatformOnControlPlane} from "./vendor-sizes.js";
@@ -67,11 +69,30 @@ export function upsizeScalingGuideBomToFitLoad(
   const forHostedNodes = computeControlPlaneSizeForHostedNodes(demand, context);
   return rows.map((row) => {
     const calculated = buildPoolLine({...row, basis: "demand", source: "headroom"}, sizeByDemand(row), AUTOMATIC_POOL);
-    const merged = mergeBomLinesKeepingLargerSizes(row, calculated);
+    const merged = addRoomForVolumes(mergeBomLinesKeepingLargerSizes(row, calculated), rows, demand, context);
     return forHostedNodes && row.role === "control-plane"
       ? mergeBomLinesKeepingLargerSizes(merged, {...merged, ...forHostedNodes})
       : merged;
   });
+}
+
+/** Enlarges the disks of workers that cannot hold the volumes of all their pods, including the platform's. */
+function addRoomForVolumes(
+  row: BomLineHardware,
+  pools: PoolRoles,
+  demand: TraceableManagementClusterDemand,
+  context: ClusterContext
+): BomLineHardware {
+  if (isQuorumPool(row.role)) return row;
+
+  const load = getWorkerPoolLoad(row.role, [...pools, {role: "hosted-control-planes"}], demand, context);
+  const volumes = computeVolumesPerNode(load, row.nodes.plan);
+  if (volumes === undefined) return row;
+
+  const disk = figure(`${row.component}: disk`, "GB")`
+    {boot disk}${context.rule("node-system-storage")} + ceil({volumes}${toLikely(volumes)})`;
+  const storageGB = {...toLowPlanHigh(disk), low: row.storageGB.low};
+  return mergeBomLinesKeepingLargerSizes(row, {...row, basis: "demand", source: "headroom", storageGB});
 }
 
 function addNodesForPodSlots(size: NodeCountAndSize, group: NodeGroupSizingInput, pools: PoolRoles): NodeCountAndSize {
