@@ -130,7 +130,11 @@ function checkRequiredFlags({limits, scenario}: PlanWithoutNotices, catalog: Cat
     if (id !== "etcd-db" && limit !== worst) return [];
     const notice = limit === worst && findBundledCapiVersion(scenario) ? "flags-needed/installer" : "flags-needed";
     const capacity = toNumberBranchingOnSamples(limit.capacity);
-    const params = {use: formatLimitUsage(use), raised: capacity > use.capacity && formatToAboutThreeDigits(capacity)};
+    const params = {
+      use: formatLimitUsage(use),
+      capacity: formatToAboutThreeDigits(use.capacity),
+      raised: capacity > use.capacity && formatToAboutThreeDigits(capacity)
+    };
     return createNotice(catalog, notice, params, {field: getLimitField(id, catalog), source});
   });
 }

@@ -94,7 +94,11 @@ function namePoolResource({role, resource}: PoolUtilization, catalog: Catalog): 
 
 function readPool(pool: PoolUtilization, plan: Plan, catalog: Catalog): ResourceReading {
   const {role, resource, required, available} = pool;
-  const params = {...namePoolResource(pool, catalog), percent: role === "platform" && plan.scenario.headroomPercent};
+  const params = {
+    ...namePoolResource(pool, catalog),
+    percent: role === "platform" && plan.scenario.headroomPercent,
+    isCompactor: role === "thanos-compactor"
+  };
   const reading = {wording: "machines", params, unit: units[resource] ?? ""} as const;
   if (pool.pods) return {...reading, used: pool.pods, capacity: undefined, maximum: available};
   if (resource !== "vcpu" && resource !== "memoryGiB") return {...reading, used: required, capacity: available};

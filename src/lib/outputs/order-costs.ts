@@ -15,6 +15,7 @@ import type {Scenario} from "../inputs/scenario/fields.js";
 import {usesBareMetalNodes} from "../inputs/scenario/scenario.js";
 import {listCustomVmSizes} from "../inputs/scenario/vm-sizes.js";
 import {getHostRegion} from "../model/base/host-region.js";
+import {isAddedHostLine} from "../model/cost/added-hosts.js";
 import {findMachines, indexMonthlyPayments, nameExpense} from "../model/cost/bom-costs.js";
 import {type CostLineItem, getCostLineTermMonths} from "../model/cost/cost.js";
 import {roundUpToOrderableDiskGiB} from "../model/cost/disk-size.js";
@@ -56,7 +57,11 @@ export function listCostRows(
   const hardware = listPurchases(plan, catalog).filter(isHardwarePurchase);
   const serverDisks = findStrictestDiskTargets(life);
   const billed = cost.lines.filter(
-    (line) => isListed(line) && line.quantity.plan > 0 && (line.kind !== "support" || line.unitPrice.plan > 0)
+    (line) =>
+      isListed(line) &&
+      !isAddedHostLine(line) &&
+      line.quantity.plan > 0 &&
+      (line.kind !== "support" || line.unitPrice.plan > 0)
   );
 
   return Array.from(group(billed, getItemKey).values(), (lines) => {

@@ -24,6 +24,7 @@ import {formatMessage} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import type {ApprovedItem} from "../inputs/scenario/approval.js";
 import {getRegionProvider} from "../inputs/scenario/region-providers.js";
+import {isAddedHostLine} from "../model/cost/added-hosts.js";
 import {type CostLineItem, sumObjectStorageOnHostsTB} from "../model/cost/cost.js";
 import {findServersOfLine} from "../model/cost/hosts.js";
 import {HYPERVISOR_LICENSE_NAME} from "../model/cost/licenses.js";
@@ -32,7 +33,14 @@ import {type GrowthForecastInputs, subtractLeadTime} from "../model/fleet/projec
 import {planInstalledNodes} from "../model/plan/existing-design.js";
 import type {Plan} from "../model/plan/plan.js";
 import {type CostRow, claimShare, comesWith, describesItem, listCostRows, measureCapacity} from "./order-costs.js";
-import {mergeItems, type OrderableItem, type OrderTexts, type PurchaseOrderRow, renderItemText} from "./order-row.js";
+import {
+  mergeItems,
+  type OrderAmounts,
+  type OrderableItem,
+  type OrderTexts,
+  type PurchaseOrderRow,
+  renderItemText
+} from "./order-row.js";
 
 /** A plan, and the cost rows that describe its hardware. */
 interface Source {
@@ -188,6 +196,7 @@ function describeItems(
       isPaidWithInstances: (kind === "commitment" || item.family !== undefined) && !upfront,
       ...(kind === "volume" && {summary: "Added to existing volumes"}),
       ...(item.monthly > 0 && {addedMonthly: roundToNearestCent((item.monthly * quantity) / item.quantity)}),
+      ...(kind === "server" && priceUnusedHosts(item.region, quantity, source.plan)),
       ...(upfront > 0 && {unitUpfront: upfront / quantity, upfront})
     };
     if (kind === "one-time")
@@ -195,6 +204,12 @@ function describeItems(
     return quantity > 0 ? {...row, ...toOrder(item)} : [];
   });
   return [...mergeIdentical(claims.map(({item, row}) => ({...row, ...toOrder(item)}))), ...unspecified];
+}
+
+/** Returns the amortized cost of added hosts that their VMs' rows do not have, or `undefined` without such hosts. */
+function priceUnusedHosts(region: string, quantity: number, {cost}: Plan): Partial<OrderAmounts> | undefined {
+  const month = cost?.lines.find((line) => isAddedHostLine(line) && line.region === region)?.month.plan;
+  return month ? {month, unitPrice: month / quantity} : undefined;
 }
 
 /** The part of a cost row that an order item accounts for. */

@@ -179,7 +179,7 @@ function selectClosestLimits(rows: readonly ResourceHeadroomRow[]): ResourceHead
 export function formatFirstBottlenecksTable(rows: readonly ResourceHeadroomRow[], endDate?: string): string {
   const cells = selectClosestLimits(rows).map((row) => {
     const {now, later, enough, until} = formatResourceHeadroomRow(row);
-    const hasHeadroom = row.used <= row.capacity && row.capacity < 0.995 * row.maximum;
+    const hasHeadroom = row.used < row.capacity && row.capacity < 0.995 * row.maximum;
     const usable = hasHeadroom ? ` (${formatUsageOrCapacityNumber(row.capacity)} usable)` : "";
     return [row.name, now + usable, later, enough, until];
   });

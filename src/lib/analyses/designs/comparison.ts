@@ -2,9 +2,9 @@
 
 import {least, sum} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
-import {lowerFirst, upperFirst} from "../../common/text/format.js";
+import {formatPercent, lowerFirst, upperFirst} from "../../common/text/format.js";
 import type {MessageParams} from "../../common/text/message-template.js";
-import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
+import {getModelParameterRow, getRuleFraction} from "../../inputs/catalog/lookup.js";
 import {formatMessage, type MessageKey} from "../../inputs/catalog/messages.js";
 import {cloudCommitmentTermLabels} from "../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
@@ -20,7 +20,7 @@ import {type Layout, listLayouts, listOtherSizing, needsCountSearch, toLayout} f
 import type {Fleet} from "./candidates/settings.js";
 import {type Offer, priceOffer} from "./offers/offer.js";
 import {summarizeSearch} from "./offers/recommendation.js";
-import {type DesignSearchResult, findBestCount, type Relaxation, searchDesignsInSteps} from "./search.js";
+import {type DesignSearchResult, findBestCount, type Relaxation, savesEnough, searchDesignsInSteps} from "./search.js";
 import type {Steps} from "./steps.js";
 
 export interface PricedLayout extends Layout, LargestFailures {
@@ -93,11 +93,23 @@ export function* compareLayouts(fleet: Fleet, depth: ComparisonDepth): Steps<Lay
     ...comparison,
     rows: rows.map((row) => ({
       ...row,
+      verdict: row.verdict || (row === cheapest ? explainSmallSaving(row, recommended, fleet.catalog) : ""),
       isRecommended: row === findRow(recommended),
       isLowestCost: row === cheapest
     })),
     advice: {headline: summarizeSearch(search, fleet), relaxations: search.relaxations}
   };
+}
+
+/** Says why the cheapest layout is not recommended although it gives nothing up. Returns "" if it is. */
+function explainSmallSaving(
+  {offer}: PricedLayout,
+  recommended: DesignAssessment | undefined,
+  catalog: Catalog
+): string {
+  const isSmall = recommended && offer.design.tco < recommended.tco && !savesEnough(offer.design, recommended, catalog);
+  const percent = formatPercent(getRuleFraction(catalog, "design-saving"));
+  return isSmall ? formatMessage(catalog, "layout-row/small-saving", {percent}) : "";
 }
 
 const isSameResult = (a: DesignAssessment, b: DesignAssessment): boolean =>
@@ -139,8 +151,10 @@ function priceLayout(layout: Layout, {input, scenario, catalog, today, planBom}:
   const {survive = scenario.survive} = layout.changes;
   const keepsRequirement = ["none", survive, survive === "region" && "management-cluster"].includes(scenario.survive);
   const moves = design.movedClusters > 0 && formatMessage(catalog, "design/moves", {moved: design.movedClusters});
+  const failures = getFailures(design, () => summarizeLargestFailures(planBom(layout.changes).ordered, catalog));
+  const {isCovered} = scenario.survive === "region" ? failures.regionFailure : failures.clusterFailure;
   const problems = [
-    !keepsRequirement && text("drops", {failure: survivedFailureLabels[scenario.survive]}),
+    !keepsRequirement && text("drops", {failure: survivedFailureLabels[scenario.survive], isCovered}),
     ...design.misses.map(({summary}) => summary),
     design.drawback,
     design.tradeOff,
@@ -150,7 +164,7 @@ function priceLayout(layout: Layout, {input, scenario, catalog, today, planBom}:
 
   return {
     ...layout,
-    ...getFailures(design, () => summarizeLargestFailures(planBom(layout.changes).ordered, catalog)),
+    ...failures,
     offer,
     verdict: design.fault ? text("fault", {fault: upperFirst(design.fault)}) : problems.filter(Boolean).join(". "),
     meetsRequirements: design.meetsRequirements && keepsRequirement,

@@ -218,8 +218,12 @@ function buildRow(
     ...(readAt(maxClusters + 1) as ResourceReading),
     used: getUnlistedUse(loaded)
   };
-  const {wording, params, unit, used, maximum} = current;
-  const capacity = current.capacity ?? readAt(Math.max(1, maxClusters))?.used ?? used;
+  const {wording, params, unit, used, capacity: size} = current;
+  const getUsedAtCeiling = () => readAt(Math.max(1, maxClusters))?.used ?? used;
+  // Hosts are full before their totals are, if no single host has space for the next VM.
+  const isFragmented =
+    wording === "hosts" && size !== undefined && bottleneck?.host && bottleneck.host.used <= bottleneck.host.capacity;
+  const capacity = isFragmented ? Math.min(size, Math.max(used, getUsedAtCeiling())) : (size ?? getUsedAtCeiling());
   // A resource can run out below its ceiling if the machines per cluster change, and hardware also after a scale-out.
   const isExceededIn = ({fleet}: GrowthForecastMonth) =>
     fleet.clusters > maxClusters ||
@@ -233,7 +237,7 @@ function buildRow(
     unit,
     used,
     capacity,
-    maximum: maximum ?? capacity,
+    maximum: current.maximum ?? size ?? capacity,
     later: hasForecast ? (readAt(atHorizon)?.used ?? getUnlistedUse(atHorizon)) : null,
     clusters: hasCeiling ? maxClusters : null,
     runsOut: hasForecast ? (months.find(isExceededIn)?.fleet.date ?? null) : null

@@ -199,7 +199,7 @@ export function listServersAndCloudCommitments(
 
 /**
  * Lists the hosts that must be bought because a plan does not fit on the existing hosts. Their monthly cost is 0,
- * because the plan's cost already includes all the host capacity that it uses.
+ * because the plan's cost already includes their depreciation.
  */
 export function listExtraHostsToBuy({design}: Plan): ServerOrCloudCommitment[] {
   const permanent = {family: "hosts", termMonths: Number.POSITIVE_INFINITY, monthlyPerUnit: 0};
@@ -257,7 +257,7 @@ function toAssetLine(
   book: PriceBook
 ): AssetLine | undefined {
   const {kind, region, quantity, month, upfront} = line;
-  if (kind === "server" || kind === "drives") {
+  if (upfront && (kind === "server" || kind === "drives")) {
     const termMonths = getPrepaidTermMonths(scenario, book);
     const family = kind === "server" ? "hosts" : "drives";
     return {

@@ -146,6 +146,16 @@ function createRunway(forecast: GrowthForecast, keepsPools: boolean, hardware = 
 export const keepsMachinesPerCluster = ({clusters, machines}: FleetSize, today: Scenario): boolean =>
   scaleScenarioToClusterCount(today, clusters).machines === machines;
 
+/**
+ * Returns the machines of the largest fleet that fits, if only some of its profiles have grown. Otherwise the fleet has
+ * today's mix, and the result is `undefined`.
+ */
+export function countMachinesAtCapacity(capacity: Capacity, today: Scenario): number | undefined {
+  const {clusters} = capacity.within();
+  const hasOtherMix = today.profileGrowth.length > 0 && clusters > today.clusters && clusters < MAX_WORKLOAD_CLUSTERS;
+  return hasOtherMix ? scaleScenarioToClusterCount(today, clusters).machines : undefined;
+}
+
 type Hardware = Pick<Period, "start" | "plan" | "design">;
 
 /** Lists what the user has, if anything, and then the hardware of each period. */

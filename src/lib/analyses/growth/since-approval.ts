@@ -1,8 +1,10 @@
 // Compares a reopened plan's fleet and cost with those that were approved.
 
 import {memoize} from "../../common/engine/memoize.js";
+import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
 import {formatUsdInCurrency, getDisplayCurrency} from "../../common/text/currency.js";
 import {formatCount, formatNumber} from "../../common/text/format.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
 import {type Approval, formatApprovalDate} from "../../inputs/scenario/approval.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {countMonthsUntil, formatForecastDate} from "../../model/base/forecast-dates.js";
@@ -83,10 +85,14 @@ function describeTcoChange(
   const total = `The ${label} to ${formatForecastDate(money.until)} is ${format(money.tco)}`;
   if (expected === undefined || expected === scenario.clusters) return `${total}.`;
 
-  const onForecast = buildForecast(
-    resolveForecastInputs(scaleScenarioToClusterCount(scenario, expected), today),
-    catalog
-  );
-  const change = compare(onForecast.money?.tco ?? money.tco);
+  const onForecast = getTcoForecaster(catalog)(scaleScenarioToClusterCount(scenario, expected), today);
+  const change = compare(onForecast ?? money.tco);
   return `${total}, which is ${change ? `${change} than` : "the same as"} with ${formatCount(expected, "clusters")}.`;
 }
+
+/** The expected fleet is the same at every stop of the Clusters slider, so its TCO is kept. */
+const getTcoForecaster = memoize((catalog: Catalog) =>
+  memoizeByValue(
+    (scenario: Scenario, today: string) => buildForecast(resolveForecastInputs(scenario, today), catalog).money?.tco
+  )
+);

@@ -4,10 +4,20 @@ import {least} from "d3-array";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
 import {listHostTypes, type NameToNumberMap} from "../../inputs/scenario/field-kinds.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
+import type {ServerSize} from "../../inputs/scenario/server-spec.js";
 import type {ListedHosts} from "../design/hosts.js";
 import {getLikelyCostParameter, type PricingContext} from "./pricing.js";
-import {getServerModelCostParameter, listPriceBookServers} from "./server-models.js";
+import {
+  findConfiguration,
+  getServerModelCostParameter,
+  getServerModelId,
+  isPricedByParts,
+  listPriceBookServers
+} from "./server-models.js";
 import {computeHostCapacityAndWatts} from "./servers.js";
+
+/** The SSD capacity that is priced for a host whose disks are not listed. It is that of the smallest complete server. */
+const UNLISTED_DISK_TB = 3.84;
 
 /** Returns whether the scenario uses existing hosts and gives their sizes or free capacity. */
 export function hasExistingHostInventory({priceBook, hosts, ownHosts, free}: Scenario): boolean {
@@ -27,7 +37,7 @@ export function getListedHosts(region: string, pricing: PricingContext): ListedH
 
 /**
  * Computes the capacity of a group of existing hosts and the price of one more. Sizes that the user omitted come from
- * the price book. The price is that of the cheapest server model that is at least as large.
+ * the price book.
  */
 function buildExistingHostGroup(
   {
@@ -52,12 +62,12 @@ function buildExistingHostGroup(
     diskGB: allocatable.diskGB
   };
 
-  const input = (name: string, size: string) => Number(getServerModelCostParameter(name, size, pricing));
-  const isAsLarge = (size: string) =>
-    input("cores", size) >= Number(installed.cores) && input("memory-gib", size) >= Number(installed.memoryGiB);
-  const size =
-    given["onprem/cores"] &&
-    least(listPriceBookServers(pricing).filter(isAsLarge), (serverSize) => input("server-usd", serverSize));
+  const size = {
+    cores: Number(installed.cores),
+    memoryGiB: Number(installed.memoryGiB),
+    diskTB: diskTB ?? UNLISTED_DISK_TB
+  };
+  const model = cores === undefined ? "" : findMatchingModel(size, pricing);
 
   return {
     hosts,
@@ -65,6 +75,17 @@ function buildExistingHostGroup(
     hasDisk: diskTB !== undefined,
     installed,
     allocatable,
-    usd: input("server-usd", size || "")
+    usd: Number(getServerModelCostParameter("server-usd", model, pricing))
   };
+}
+
+/** Returns a server of a host's size. If servers are not priced by their parts, it is the cheapest that is as large. */
+function findMatchingModel(size: ServerSize, pricing: PricingContext): string {
+  const configured = getServerModelId(size);
+  if (isPricedByParts(pricing) && findConfiguration(configured)) return configured;
+
+  const read = (name: string, model: string) => Number(getServerModelCostParameter(name, model, pricing));
+  const isAsLarge = (model: string) =>
+    read("cores", model) >= size.cores && read("memory-gib", model) >= size.memoryGiB;
+  return least(listPriceBookServers(pricing).filter(isAsLarge), (model) => read("server-usd", model)) ?? "";
 }

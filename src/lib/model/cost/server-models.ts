@@ -111,14 +111,15 @@ export function listChosenServerModels(pricing: PricingContext): readonly string
   return serverSize === "auto" || isCustomized("", pricing) ? undefined : [serverModelIdBySizeSetting[serverSize]];
 }
 
-/** Lists the models to choose from automatically. A price that the user entered for a complete server is a quote. */
-export function listAutomaticServerModels(pricing: RateContext): readonly string[] {
-  const servers = listPriceBookServers(pricing);
+/** Returns whether servers are configured from parts. A price that the user entered for a complete server is a quote. */
+export function isPricedByParts(pricing: RateContext): boolean {
   const sellsParts = pricing.book.host.some(({id}) => id.startsWith("onprem/parts/"));
-  return sellsParts && !servers.some((model) => isCustomized(model, pricing))
-    ? listConfigurations("", offersSmallCpus(pricing))
-    : servers;
+  return sellsParts && !listPriceBookServers(pricing).some((model) => isCustomized(model, pricing));
 }
+
+/** Lists the models to choose from automatically. */
+export const listAutomaticServerModels = (pricing: RateContext): readonly string[] =>
+  isPricedByParts(pricing) ? listConfigurations("", offersSmallCpus(pricing)) : listPriceBookServers(pricing);
 
 /** A bare-metal server runs one node, so a CPU that is too small for a hypervisor host can be enough. */
 const bareMetalParts = {...standardServerParts, cores: [8, ...standardServerParts.cores]};

@@ -93,6 +93,16 @@ export interface ListedHosts extends RegionHardware {
   readonly added: number;
 }
 
+/** The hosts that a design adds to those that are listed for a region. */
+export interface AddedHosts {
+  readonly region: string;
+  readonly count: number;
+  /** The price of one host in USD. */
+  readonly usd: number;
+  /** The fraction of the region's load that the listed hosts cannot carry. */
+  readonly loadShare: number;
+}
+
 /** Capacity that is reserved on existing hosts of unknown size. */
 export interface Reservation extends RegionHardware {
   readonly kind: "reserved";

@@ -434,14 +434,15 @@ function compareWithQuota(
 /** The multiple of a quota from which more accounts are suggested as an alternative to an increase. */
 const MANY_TIMES_OVER = 5;
 
-/** Counts the accounts that hold a quota's demand, given that a cluster cannot span accounts. */
+/** Counts the accounts that hold a quota's demand, given that a cluster cannot span accounts. They do not help with a "-total" quota. */
 function countAccounts(
   row: ProviderQuotaOrLimitRow,
   {demand, workloadUsage, clusters}: QuotaDemand,
   capacity: ModelValue
 ): ModelValue | undefined {
   const isFarOver = branchOnModelValues((used, quota) => used >= MANY_TIMES_OVER * quota, workloadUsage, capacity);
-  if (row.remedy !== "ask" || !isFarOver) return undefined;
+  const spansAccounts = row.id.endsWith("-total");
+  if (row.remedy !== "ask" || spansAccounts || !isFarOver) return undefined;
 
   const taken =
     row.taken === null

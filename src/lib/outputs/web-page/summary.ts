@@ -79,7 +79,7 @@ const tag = (name: string, text: string): string => `<${name}>${escapeHtml(text)
 
 function formatKeyFigures({bomPlan: {ordered: plan}, catalog, forecast}: SavedFigures, bom: Bom): string {
   const {lines, currency, adjustment} = bom;
-  const {money, months, enough} = forecast;
+  const {money, months, capacityNote} = forecast;
   const total = sumBomLines(lines);
   const runway = computeRunwayMonths(forecast);
   const figures: [name: string, value: string, note: string][] = [
@@ -92,7 +92,7 @@ function formatKeyFigures({bomPlan: {ordered: plan}, catalog, forecast}: SavedFi
     [
       "Capacity runway",
       runway === undefined ? `${months.length - 1}+ months` : formatCount(runway, "months"),
-      enough === null ? "No capacity limit" : `Capacity: ${formatCount(enough, "clusters")}`
+      capacityNote
     ],
     [
       "Upfront (CapEx)",

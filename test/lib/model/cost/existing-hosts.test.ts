@@ -59,13 +59,14 @@ describe("checking whether the VMs fit on existing hosts", () => {
       return fit && describeExistingHostCapacityCheck(fit, planned, onprem);
     };
     // The 12 vCPU fit on the 2 × 8 cores left by storage and hypervisor, but etcd members cannot share a host.
+    // A host costs $4,000 + 16 × $85 + 128 × $35 + 3.84 × $750.
     expect(describeFit({hosts: 2, cores: 16, memoryGiB: 128})).toBe(
-      "The VMs do not fit on your 2 hosts: not enough separate hosts for 3 etcd members. Add 1 host (about $12,700)."
+      "The VMs do not fit on your 2 hosts: not enough separate hosts for 3 etcd members. Add 1 host (about $12,720)."
     );
     const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
     expect(describeFit({hosts: 2, cores: 16, memoryGiB: 128}, {clusters: 24, layout: "regional", regions})).toContain(
       // Each region needs one more host.
-      "Add 3 hosts (about $38,100)"
+      "Add 3 hosts (about $38,160)"
     );
     expect(describeFit({hosts: 3, cores: 16, memoryGiB: 128}, {clusters: 24, layout: "regional", regions})).toContain(
       "The VMs fit on your 3 hosts per region (9 total), even with one host down (N+1). Disk space was not checked."

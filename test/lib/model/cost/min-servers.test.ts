@@ -56,7 +56,7 @@ describe("spare servers", () => {
     expect(cost?.hosts).toMatchObject([{hosts: {plan: 3 + spares}, reserve: spares}]);
   });
 
-  test("leave room for the data of an RF3 cluster with two servers down", () => {
+  test("hold the data of an RF3 cluster with two servers down", () => {
     const {design, cost} = planScenario({...small, ...rf3});
     const {hosts, diskTB = 0} = cost?.hosts[0] ?? {};
     // Each server loses 0.6 TB to its controller VM, keeps three copies and stays 70% full.

@@ -141,6 +141,14 @@ describe("the provider quota check", () => {
     ]);
   });
 
+  test("does not offer more service accounts for vCenter's overall limit of 3,000 sessions", () => {
+    // Broadcom's article 375546 gives the limit. 6,000 clusters open 18,000 sessions, and the management plane a few.
+    const total = quota({provider: "vsphere", clusters: 6_000, machines: 18_000}, "vsphere/sessions-total");
+    expect(total).toMatchObject({capacity: 3_000, status: "over", remedy: "ask"});
+    expect(total?.demand).toBeGreaterThan(18_000);
+    expect(total?.accounts).toBeUndefined();
+  });
+
   test("never adds a management cluster because of a quota", () => {
     const clusters = (provider: "aws" | "metal3") =>
       plan({provider, clusters: 400, platform: "cluster-api", basis: "demand"}, catalog).management.clusters;

@@ -2,6 +2,7 @@
 // that a worker can send it to a page.
 
 import {groups, rollups, sum} from "d3-array";
+import {isAddedHostLine, sumAddedHostCost} from "../../../model/cost/added-hosts.js";
 import {isChargebackLine} from "../../../model/cost/host-shares.js";
 import {getMeter, isMetered} from "../../../model/cost/metered.js";
 import type {CostCategory} from "../../../model/cost/pricing.js";
@@ -105,9 +106,10 @@ function listSpending(months: readonly GrowthForecastMonth[]): [SpendingKind, nu
   const usage = sum(months, ({fleet}) => getUsageShare(fleet, scenario));
   const byTraffic = cost.lines.filter((line) => isMetered(line) && getMeter(line) === "traffic");
   const storageUsd = sum(months, ({metered}) => metered) - usage * sum(byTraffic, ({month}) => month.plan);
-  const depreciation = sumHostDepreciation(cost);
+  const depreciation = sumHostDepreciation(cost) - sumAddedHostCost(cost.lines);
 
   const amounts = cost.lines.flatMap((line): [SpendingKind, number][] => {
+    if (isAddedHostLine(line)) return [];
     if (isMetered(line)) return byTraffic.includes(line) ? [[line.kind, usage * line.month.plan]] : [];
     return [[isChargebackLine(line) ? "chargeback" : line.kind, line.upfront ? 0 : months.length * line.month.plan]];
   });

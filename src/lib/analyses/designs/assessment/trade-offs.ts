@@ -27,10 +27,12 @@ export function describeTradeOff(months: readonly CheckedMonth[], moved: number,
   const plans = [...new Set([months[0], months.at(-1)])].flatMap((month) => month?.plan ?? []);
   const regions = new Set(plans.flatMap((planned) => listRegionsMadeRemote(planned, catalog)));
   const testedClusters = getModelParameterRow(catalog, "hub-clusters").value;
+  const [today, later] = plans.map((planned) => dropsWorkers(planned, catalog));
   const params = {
     regions: formatList([...regions]),
     moves: moved > 0 && formatMessage(catalog, "design/moves", {moved}),
-    dropsWorkers: plans.some((planned) => dropsWorkers(planned, catalog)),
+    dropsWorkers: today,
+    dropsLaterWorkers: !today && later,
     tested: plans.some((planned) => exceedsTestedSize(planned, testedClusters, catalog)) && testedClusters
   };
   return upperFirst(formatMessage(catalog, "design/trade-off", params));
