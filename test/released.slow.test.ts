@@ -160,27 +160,33 @@ function withEarlierMeaning(settings: ScenarioInput): Record<string, unknown> {
 
 const readQuery = (link: string): string => parseAddress(new URL(link, "https://example.com")).query ?? "";
 
-describe.each(["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"])("links and scenario files from release %s", (release) => {
-  // The first line has the settings that all of the scenarios share.
-  const lines = readFileSync(`test/released/files/${release}.jsonl`, "utf8").trim().split("\n");
-  const shared: ScenarioInput = JSON.parse(lines[0] ?? "");
-  const scenarios: StoredScenario[] = lines.slice(1).map((line) => JSON.parse(line));
+describe.each(["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"])(
+  "links and scenario files from release %s",
+  (release) => {
+    // The first line has the settings that all of the scenarios share.
+    const lines = readFileSync(`test/released/files/${release}.jsonl`, "utf8").trim().split("\n");
+    const shared: ScenarioInput = JSON.parse(lines[0] ?? "");
+    const scenarios: StoredScenario[] = lines.slice(1).map((line) => JSON.parse(line));
 
-  test("open with their original settings", () => {
-    expect(scenarios.length).toBeGreaterThan(20);
-    for (const {link, file = "", settings} of scenarios) {
-      const {input} = link ? parseScenarioQuery(readQuery(link), catalog) : parseScenarioFile(file, catalog);
-      const stored = {...shared, ...settings};
-      const expected = {
-        ...omitUnused(release < "0.5.0" ? withEarlierMeaning(stored) : stored),
-        // Up to 0.6.0, a management cluster failed over within its region.
-        ...(release === "0.6.0" &&
-          stored.survive === "region" &&
-          (stored.regions?.length ?? 0) > 1 && {failoverReserve: "in-region"}),
-        // Up to 0.7.0, the guide's count was not rounded up in each region.
-        ...(stored.basis === "guide" && stored.lookahead && (stored.regions?.length ?? 0) > 1 && {lookahead: "none"})
-      };
-      expect(completeScenario(input, catalog), link ?? file).toMatchObject(expected);
-    }
-  });
-});
+    test("open with their original settings", () => {
+      expect(scenarios.length).toBeGreaterThan(20);
+      for (const {link, file = "", settings} of scenarios) {
+        const {input} = link ? parseScenarioQuery(readQuery(link), catalog) : parseScenarioFile(file, catalog);
+        const stored = {...shared, ...settings};
+        const expected = {
+          ...omitUnused(release < "0.5.0" ? withEarlierMeaning(stored) : stored),
+          // Up to 0.6.0, a management cluster failed over within its region.
+          ...(release === "0.6.0" &&
+            stored.survive === "region" &&
+            (stored.regions?.length ?? 0) > 1 && {failoverReserve: "in-region"}),
+          // Up to 0.7.0, the guide's count was not rounded up in each region.
+          ...(release < "0.8.0" &&
+            stored.basis === "guide" &&
+            stored.lookahead &&
+            (stored.regions?.length ?? 0) > 1 && {lookahead: "none"})
+        };
+        expect(completeScenario(input, catalog), link ?? file).toMatchObject(expected);
+      }
+    });
+  }
+);

@@ -115,7 +115,7 @@ describe("approved servers", () => {
 });
 
 // Each release approved servers, VMs and instances at the end of December 2026.
-const released = ["0.5.0", "0.6.0", "0.7.0"].flatMap((release) =>
+const released = ["0.5.0", "0.6.0", "0.7.0", "0.8.0"].flatMap((release) =>
   readFileSync(`test/released/approvals-${release}.jsonl`, "utf8")
     .trim()
     .split("\n")
@@ -141,7 +141,7 @@ test.each(released)("approval %# from an earlier release stays in the files", (i
   );
 });
 
-test.each(released.slice(-4))("approval %# from 0.7.0 orders nothing more on its forecast", (input) => {
+test.each(released.slice(-8))("approval %# from 0.7.0 or 0.8.0 orders nothing more on its forecast", (input) => {
   expect(getOrder(forecast(input), 0).filter(({quantity}) => quantity > 0)).toEqual([]);
 });
 

@@ -38,7 +38,7 @@ describe("hosted control plane sizing", () => {
     expect(line?.nodes.plan).toBe(nodesFor(40 * 6 + 20 * 14 + 10 * 24, 40 * 22 + 20 * 47 + 10 * 86));
   });
 
-  test("never needs fewer nodes for a larger fleet, and its high estimate has memory for every control plane", () => {
+  test("never has less memory for a larger fleet, and its high estimate has memory for every control plane", () => {
     const size = fc.record({clusters: fc.integer({min: 1, max: 400}), each: fc.integer({min: 1, max: 300})});
     fc.assert(
       fc.property(
@@ -53,12 +53,13 @@ describe("hosted control plane sizing", () => {
             machines: Math.max(machines + workers, clusters + addedClusters)
           });
           for (const bound of ["low", "plan", "high"] as const)
-            expect(after?.nodes[bound]).toBeGreaterThanOrEqual(before?.nodes[bound] ?? Number.NaN);
+            expect(after?.total.memoryGiB[bound]).toBeGreaterThanOrEqual(before?.total.memoryGiB[bound] ?? Number.NaN);
           const gib = workersPerCluster <= 10 ? 22 : workersPerCluster <= 100 ? 47 : 86;
           expect(before?.nodes.high).toBeGreaterThanOrEqual(nodesFor(0, clusters * gib));
         }
       ),
-      {numRuns: tries(100)}
+      // In this example, the larger fleet gets fewer nodes of twice the size.
+      {numRuns: tries(100), examples: [[{clusters: 5, each: 1}, 0, 92]]}
     );
   });
 
