@@ -366,6 +366,18 @@ describe("an independent cost calculation", () => {
     );
   });
 
+  test("matches the cloud cost of environments in several small regions", () => {
+    const regions = [1, 40, 1, 1, 1].map((part, index) => ({name: `r${index}`, share: part / 44}));
+    const environments = [
+      {name: "production", share: 0.333333},
+      {name: "test", share: 0.333333},
+      {name: "edge", share: 0.333333, sharesWith: "production"}
+    ];
+    const metrics = {centraliseMetrics: true, seriesPerCluster: 7_606, seriesChurn: 5.5};
+    const fleet = {clusters: 110, machines: 550, machineDeployments: 4, edition: "none", rttMs: 0} as const;
+    expectSameCost(planned({...fleet, ...metrics, regions, environments, priceBook: "aws"}));
+  });
+
   /** Generates ordered low, plan and high values across orders of magnitude. */
   const range = (max: number) =>
     fc.array(fc.oneof(fc.integer({min: 1, max}), logUniform(max)), {minLength: 3, maxLength: 3}).map((values) => {

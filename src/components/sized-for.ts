@@ -25,7 +25,6 @@ export function renderSizedFor({plan, bomPlan, catalog}: PlanRenderContext): Ele
     "span",
     "sized-for",
     "Sized for today's fleet. ",
-    createButton("Size for growth", select, "text-link screen-only"),
-    " "
+    el("span", "screen-only", createButton("Size for growth", select, "text-link"), ". ")
   );
 }

@@ -191,6 +191,7 @@ describe("recurring cluster snapshots", () => {
           "inputs.fail-on": failOn,
           "inputs.token": "private",
           "inputs.approved": "",
+          "inputs.manifests": "",
           "github.event.pull_request.base.sha || github.event.before": "",
           "github.event.pull_request.number": request
         }).at(-1) ?? {};

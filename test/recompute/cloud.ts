@@ -60,14 +60,16 @@ function networkEntries({id, role, region, managementCluster}: PlanBomLine, plan
 }
 
 /**
- * Counts the load balancers for queries: one for Thanos Receive, which takes over above 5 million series in memory, or
- * else one for each of two sidecars. The first cluster of a region with its own bucket has one more.
+ * Counts the load balancers for queries: one for Thanos Receive, which takes over above 5 million series in memory or
+ * where the design starts with it, or else one for each of two sidecars. The first cluster of a region with its own
+ * bucket has one more.
  */
 function listQueryBalancers(id: string, region: string, {bill, demand, scenario}: Plan): number[] {
   const load = demand.managementClusters.find((candidate) => candidate.id === id) ?? demand.canary;
   if (!load || !bill.some(({role}) => role.startsWith("thanos") || role.endsWith("-observability"))) return [];
 
-  const usesReceive = scenario.centraliseMetrics && load.series.likely * scenario.seriesChurn > 5e6;
+  const usesReceive =
+    scenario.centraliseMetrics && (load.hasReceive || load.series.likely * scenario.seriesChurn > 5e6);
   const local = bill.filter((line) => line.region === region);
   const isFirst = local.find(({managementCluster}) => managementCluster)?.managementCluster === id;
   return [usesReceive ? 1 : 2, isFirst && local.some(({role}) => role === "object-storage") ? 1 : 0];

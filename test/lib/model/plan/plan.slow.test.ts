@@ -186,7 +186,11 @@ function expectNoLessHardware({classes: _, ...input}: ScenarioInput, clusters: n
   // Nodes that are sized by memory have the minimum vCPU and disk, so fewer and larger ones have less of both in total.
   const hasFewerNodes = after.totals.nodes.plan < before.totals.nodes.plan;
   const factor = after.totals.nodes.plan === before.totals.nodes.plan ? 1 : 0.75;
-  for (const key of hasFewerNodes ? (["memoryGiB"] as const) : (["vcpu", "memoryGiB", "storageGB"] as const))
+  // Every worker has space for Prometheus's volume until Prometheus gets nodes of its own.
+  const hasOwnNodes = ({bill}: Plan) => bill.some(({role}) => role === "observability");
+  const freesDisks = hasOwnNodes(after) && !hasOwnNodes(before);
+  const resources = ["memoryGiB", "vcpu", "storageGB"] as const;
+  for (const key of resources.slice(0, hasFewerNodes ? 1 : freesDisks ? 2 : 3))
     expect(after.totals[key].plan, key).toBeGreaterThanOrEqual(factor * before.totals[key].plan);
 }
 
@@ -199,6 +203,7 @@ describe("plan() as the fleet grows", () => {
         [prometheusOnSeveral, 1, 1],
         [thanosOnSeveral, 1, 8_975],
         [controllersNearThreshold, 1, 1_231],
+        [{clusters: 8_356, machines: 8_356, layout: "single", edition: "none"}, 5, 130],
         ...beforeSteps.map((input): [ScenarioInput, number, number] => [input, 1, 1])
       ]
     });
