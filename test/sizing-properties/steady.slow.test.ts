@@ -48,7 +48,20 @@ const [bank, retailer, cloud] = [referenceCases.bank, referenceCases.retailer, r
   (create) => create().input as SizedInput
 ) as [SizedInput, SizedInput, SizedInput];
 
-test.each([bank, retailer, cloud, ...drawn])("no count falls and no tier changes back in a drag of %j", (input) => {
+/** At 432 clusters, this fleet's dedicated Observability nodes cost clearly more than shared workers. */
+const costlySplit: SizedInput = {
+  clusters: 504,
+  machines: 46_368,
+  provider: "openstack",
+  platform: "cluster-api",
+  centraliseMetrics: true,
+  hosts: "new",
+  sizedFor: "first-order"
+};
+
+const dragged = [bank, retailer, cloud, costlySplit, ...drawn];
+
+test.each(dragged)("no count falls and no tier changes back in a drag of %j", (input) => {
   // Another management cluster divides the load, so tiers are compared only at the same count.
   const faults = pairs(drag(input)).flatMap(([before, after]) => {
     if (after.count < before.count) return `${before.count} management clusters become ${after.count}`;
