@@ -11,6 +11,7 @@ import {searchDesignsInSteps} from "../../src/lib/analyses/designs/search.js";
 import {runSteps} from "../../src/lib/analyses/designs/steps.js";
 import {forecastGrowth, type GrowthForecast} from "../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
+import {createEqualRegions} from "../../src/lib/inputs/scenario/parse.js";
 import {formatNodeShape, type NodeShape, standardVmSizes} from "../../src/lib/inputs/scenario/vm-sizes.js";
 import type {BomComponentRole} from "../../src/lib/inputs/tiers/registry.js";
 import {holds} from "../../src/lib/model/nodes/node-catalog.js";
@@ -87,7 +88,42 @@ const bareMetal: ScenarioInput = {
   centraliseMetrics: true
 };
 
-test.each([bareMetal, referenceCases.startup().input, ...drawn.map(toScenario)])(
+/** These save only in the months between today and the peak. */
+const savesInBetween: readonly ScenarioInput[] = [
+  {clusters: 243, machines: 972, provider: "proxmox", controlPlaneMachines: 1},
+  {clusters: 268, machines: 2_144, provider: "aws", headroomPercent: 10},
+  {
+    clusters: 855,
+    machines: 76_095,
+    provider: "proxmox",
+    platform: "acm",
+    regions: createEqualRegions(3),
+    remoteManagement: false
+  },
+  {
+    clusters: 450,
+    machines: 3_150,
+    provider: "openstack",
+    platform: "cluster-api",
+    centraliseMetrics: true,
+    regions: createEqualRegions(5),
+    environments: [
+      {name: "production", share: 0.7},
+      {name: "test", share: 0.3}
+    ]
+  },
+  {clusters: 14, machines: 1_092, provider: "vsphere", platform: "acm"},
+  {
+    clusters: 124,
+    machines: 5_580,
+    provider: "metal3",
+    platform: "cluster-api",
+    hostedControlPlanes: "kkp",
+    controlPlaneMachines: 0
+  }
+];
+
+test.each([bareMetal, referenceCases.startup().input, ...savesInBetween, ...drawn.map(toScenario)])(
   "a change that saves over 5 percent is offered for %j",
   (input) => {
     expect(findUnofferedSavings({...input, sizedFor: "first-order"})).toEqual([]);

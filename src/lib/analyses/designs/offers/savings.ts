@@ -97,8 +97,7 @@ export function* findPoolSavings(fleet: Fleet): Steps<Offer[]> {
 }
 
 function* priceOptions(options: readonly SavingOption[], fleet: Fleet): Steps<Offer[]> {
-  const priceIfPromising = (option: SavingOption) =>
-    mayCostLess(option.changes, fleet) ? priceSaving(option, fleet) : [];
+  const priceIfPromising = (option: SavingOption) => (mayCostLess(option, fleet) ? priceSaving(option, fleet) : []);
   return (yield* mapInSteps(options, priceIfPromising)).flat();
 }
 
@@ -151,9 +150,14 @@ function isNoWorse(changed: DesignAssessment, current: DesignAssessment): boolea
   );
 }
 
-/** Returns whether a change lowers the cost of today's fleet or of the largest one, and so deserves a forecast. */
-function mayCostLess(changes: ScenarioInput, fleet: Fleet): boolean {
-  return [fleet.planPeak, fleet.planStart].some((planWith) => {
+/** Returns whether a change lowers the cost of the fleet at some date, and so deserves a forecast. */
+function mayCostLess({id, changes}: SavingOption, fleet: Fleet): boolean {
+  // Other pools often save only in some years, by delaying a step to the next node size or server.
+  const isPool = id === "node-size" || id.startsWith("dedicated-");
+  const planners = isPool
+    ? [fleet.planPeak, fleet.planAtShare(1 / 3), fleet.planAtShare(2 / 3)]
+    : [fleet.planPeak, fleet.planStart];
+  return planners.some((planWith) => {
     const getUsd = (applied: ScenarioInput) => planWith(applied).cost?.month.plan ?? 0;
     return getUsd(changes) < getUsd({});
   });
