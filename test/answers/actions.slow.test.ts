@@ -4,7 +4,7 @@
 import {describe, expect, test} from "vitest";
 import {getErrorMessage} from "../../src/lib/common/text/parse.js";
 import {tries} from "../support/tries.js";
-import {drawAgreementCases, referenceCases, riskyCases} from "./cases.js";
+import {drawAgreementCases, referenceCases, reopenedAfterEvent, riskyCases} from "./cases.js";
 import {quickChecks, slowChecks} from "./statements.js";
 import {openPlan} from "./user.js";
 
@@ -34,4 +34,9 @@ describe.each(Object.entries(checks))("%s", (name, check) => {
     expect(failures.length, failures.join("\n")).toBe(0);
     expect(statements).toBeGreaterThan(2);
   });
+});
+
+test("the Scale map follows the calendar of an approved plan whose one-time event has arrived", async () => {
+  const {input, today} = reopenedAfterEvent();
+  expect(await quickChecks.mapCells?.(openPlan(input, today))).toBe(4);
 });

@@ -316,3 +316,22 @@ export const timedCases = {
   ...referenceCases,
   approvedBank: () => reopenApproved(referenceBank, REVIEW_DATE, REVIEW_DATE, 420)
 } as const satisfies Readonly<Record<string, () => AgreementCase>>;
+
+/** Ten months after its approval, this plan has two months of its purchase period left. */
+export const reopenedAfterEvent = (): AgreementCase =>
+  reopenApproved(
+    {
+      clusters: 682,
+      machines: 21_824,
+      growthPercent: 20,
+      growthEvents: ["2027-04:1364"],
+      provider: "gcp",
+      commitment: "1yr",
+      regions: evenly("fra", "ams"),
+      centraliseMetrics: true,
+      sizedFor: "first-order"
+    },
+    "2026-10-30",
+    "2027-08-30",
+    1_364
+  );

@@ -1,6 +1,7 @@
 // Plans a fleet only as far as its management clusters and limits, for the analyses that cover hundreds of fleets.
 
-import {sum} from "d3-array";
+import {max, sum} from "d3-array";
+import {getRuleFraction} from "../../inputs/catalog/lookup.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario, ScenarioInput} from "../../inputs/scenario/fields.js";
 import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
@@ -34,8 +35,15 @@ export function planCount(input: ScenarioInput, tables: Catalog): Pick<BomPlan, 
 
   // If the approved management clusters fill up within the period, it depends on their hardware whether to order now.
   const built = sum(Object.values(minCounts));
-  if (today.management.clusters > built || ordered.management.clusters <= built) return {today, ordered};
+  const [now, later] = [today.management.clusters, ordered.management.clusters];
+  if (later <= built || (now > built && (now === later || !mayKeepCalendar(scenario, catalog))))
+    return {today, ordered};
   return planBom(scenario, catalog, {serverModel: listOwnedServers(scenario)[0]?.model});
+}
+
+/** A fleet within its approved forecast can keep that plan's calendar, whose current period ends sooner. */
+function mayKeepCalendar({approved, clusters}: Scenario, catalog: Catalog): boolean {
+  return clusters <= (1 + getRuleFraction(catalog, "forecast-tolerance")) * (max(approved?.clusters ?? []) ?? 0);
 }
 
 /** Such hardware can end the first period early or make a fleet infeasible, so its first order must be designed. */
