@@ -36,6 +36,7 @@ const regressions: readonly Fleet[] = [
   {clusters: 5_588, machinesPerCluster: 9, provider: "other", platform: "nkp-starter"},
   {clusters: 9_290, machinesPerCluster: 6, provider: "metal3", platform: "nkp"},
   {clusters: 13_000, machinesPerCluster: 6, provider: "azure"},
+  {clusters: 139, machinesPerCluster: 30, provider: "vsphere", centraliseMetrics: true, etcdNodes: "own"},
   {
     clusters: 1_016,
     machinesPerCluster: 57,
@@ -97,5 +98,22 @@ test("a fleet that needs more than the most management clusters reports the limi
   const {management, limits} = planFleet(fleet);
   expect(management.clusters).toBe(200);
   expect(limits.find(({id}) => id === "platform-clusters")).toMatchObject({demand: 33, capacity: 32, status: "over"});
+  expect(findViolationsOfAutomaticDesign(fleet)).toEqual([]);
+});
+
+test("an environment that needs more than the most management clusters reports the limit that it exceeds", () => {
+  // Production has 0.7 × 5,100 × 56 = 199,920 machines, and a management cluster of this platform at most 1,000.
+  const fleet: Fleet = {
+    clusters: 5_100,
+    machinesPerCluster: 56,
+    platform: "gdc",
+    regions: ["a", "b", "c", "d"].map((name) => ({name, share: 0.25})),
+    remoteManagement: false,
+    environments: [
+      {name: "production", share: 0.7},
+      {name: "test", share: 0.3}
+    ]
+  };
+  expect(planFleet(fleet).limits.find(({id}) => id === "platform-machines")?.status).toBe("over");
   expect(findViolationsOfAutomaticDesign(fleet)).toEqual([]);
 });

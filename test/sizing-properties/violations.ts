@@ -82,7 +82,9 @@ const MAX_COUNT = scenarioFields.managementClusters.max;
 export function findViolationsOfAutomaticDesign(fleet: Fleet): string[] {
   const planned = planFleet(fleet);
   // A fleet that needs more than the most management clusters exceeds a limit, and its plan says so.
-  const isReported = planned.management.clusters === MAX_COUNT && describeExceededLimit(planned.limits) !== "";
+  const {clusters, environments} = planned.management;
+  const counts = environments?.map(({ids}) => ids.length) ?? [clusters];
+  const isReported = counts.includes(MAX_COUNT) && describeExceededLimit(planned.limits) !== "";
   return [planned.evaluation, fixDesign(planned)(fleet.clusters)]
     .flatMap(({violations: {placement, limits, pools}}) => [...placement, ...(isReported ? [] : limits), ...pools])
     .map((violation) => JSON.stringify(violation));

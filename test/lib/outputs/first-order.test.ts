@@ -81,7 +81,7 @@ describe("later orders", () => {
   test("depreciate added hosts over 60 months", () => {
     const ownHosts = {hosts: 4, cores: 32, memoryGiB: 512, usedPercent: 50};
     const result = forecast({clusters: 300, growthPercent: 0, ownHosts, growthEvents: ["2028-03:500"]});
-    // One $52,200 host is 36 months old at the horizon, and the other 22.
-    expect(forecastAnnualCosts(result)?.residualValue).toBe(Math.round((52_200 * (24 + 38)) / 60));
+    // A host costs $4,000 + 32 × $85 + 512 × $35 + 3.84 × $750. One is 36 months old at the horizon, and the other 22.
+    expect(forecastAnnualCosts(result)?.residualValue).toBe(Math.round((27_520 * (24 + 38)) / 60));
   });
 });

@@ -172,9 +172,9 @@ describe("the purchase order export", () => {
   test("orders additional hosts upfront if the existing hosts are insufficient", () => {
     const order = buildOrderInputs({clusters: 60, ownHosts: {hosts: 2, cores: 64, memoryGiB: 512}});
     const rows = buildPurchaseOrderRows(...order);
-    // Three etcd members require three hosts. The cheapest server with 512 GiB in the price book costs $52,200.
-    expect(rows.find(({item}) => item === "Host")).toMatchObject({list: "order", quantity: 1, upfront: 52_200});
-    expect([rows.at(-1)?.upfront, order[3].money?.atStart]).toEqual([52_200, 52_200]);
+    // Three etcd members require three hosts. One costs $4,000 + 64 × $85 + 512 × $35 + 3.84 × $750.
+    expect(rows.find(({item}) => item === "Host")).toMatchObject({list: "order", quantity: 1, upfront: 30_240});
+    expect([rows.at(-1)?.upfront, order[3].money?.atStart]).toEqual([30_240, 30_240]);
   });
 
   test("lists future purchases that add up to the forecast's future one-time costs", () => {

@@ -120,15 +120,17 @@ export function sizeStoreGateways(context: GlobalTierSizingContext): SharedServi
   const allHeadersMB = estimateIndexHeadersMB("Index headers of all blocks", blocks, context);
   const headersGB = figure("Index headers per store gateway", "GB")`
     {replicas}${rule("thanos-instances")} × {all index headers}${allHeadersMB} / 1000 / {instances}${plannedInstances}`;
-  const cores = figure("CPU of one store gateway", "cores")`
-    {pod memory}${podMB} MB in GiB / {memory per vCPU}${rule("thanos-memory-per-vcpu")}`;
+  // The vCPU follow from the node's memory, so the CPU estimate does too.
+  const usedGiB = addNodeMemory(podMB, context);
+  const cores = figure("CPU used per node", "cores")`
+    {memory used}${usedGiB} / {memory per vCPU}${rule("thanos-memory-per-vcpu")}`;
   return {
     role: "thanos-store",
     instances,
     vcpu: figure("Thanos Store: CPU", "vCPU")`
       max({minimum}${rule("thanos-vcpu")}, ceil({memory}${memoryGiB} / {memory per vCPU}${rule("thanos-memory-per-vcpu")}))`,
     memoryGiB,
-    usage: addNodeOverhead(cores, podMB, context),
+    usage: {vcpu: cores, memoryGiB: usedGiB},
     storageGB: figure("Thanos Store disk", "GB")`
       max({minimum}${rule("node-storage-floor")}, {boot disk}${rule("node-system-storage")}
       + ceil({index headers}${headersGB} / {max. utilization}${rule("thanos-store-disk-share")}%))`,
@@ -223,18 +225,16 @@ function spreadOverInstances(
 }
 
 /** Returns what a node with one pod uses. */
-function addNodeOverhead(
-  cores: Operand,
-  podMB: Operand,
-  {nodeOverhead}: GlobalTierSizingContext
-): CpuAndMemory<Operand> {
+function addNodeOverhead(cores: Operand, podMB: Operand, context: GlobalTierSizingContext): CpuAndMemory<Operand> {
   return {
-    vcpu: figure("CPU used per node", "cores")`{pod CPU}${cores} + {per-node overhead}${nodeOverhead.vcpu}`,
-    memoryGiB: figure(
-      "Memory used per node",
-      "GiB"
-    )`{pod memory}${podMB} MB in GiB + {per-node overhead}${nodeOverhead.memoryGiB}`
+    vcpu: figure("CPU used per node", "cores")`{pod CPU}${cores} + {per-node overhead}${context.nodeOverhead.vcpu}`,
+    memoryGiB: addNodeMemory(podMB, context)
   };
+}
+
+function addNodeMemory(podMB: Operand, {nodeOverhead}: GlobalTierSizingContext): Operand {
+  return figure("Memory used per node", "GiB")`
+    {pod memory}${podMB} MB in GiB + {per-node overhead}${nodeOverhead.memoryGiB}`;
 }
 
 /** Returns the memory (GiB) of a node for one pod. On a small node, the overhead exceeds what the pod share leaves. */

@@ -259,6 +259,16 @@ const metricsMoveOut: ScenarioInput = {
 const fastInCloud: ScenarioInput = {clusters: 600, machines: 12_000, provider: "aws", growthPercent: 120};
 const fastOnHosts: ScenarioInput = {clusters: 400, machines: 8_000, growthPercent: 120, free: {memoryGiB: 256}};
 
+/** This fleet's seventh cluster, which needs another worker, arrives on the last day of a purchase period. */
+const fullOnLastDay: ScenarioInput = {
+  clusters: 4,
+  machines: 100,
+  regions: createEqualRegions(3),
+  provider: "aws",
+  growthPercent: 69,
+  centraliseMetrics: true
+};
+
 describe("remaining capacity and scheduled purchases", () => {
   test("has a step in place when the fleet outgrows its reported capacity", () => {
     let shortages = 0;
@@ -269,9 +279,10 @@ describe("remaining capacity and scheduled purchases", () => {
         const steps = buildActionPlan(forecast, forecast.catalog).filter(({kind}) =>
           ["order", "reserve", "management-clusters"].includes(kind)
         );
-        // A step can be sized for up to five later months.
+        // A step is sized for the fleet on the day that its purchase period ends.
+        const {step} = forecast.growth.settings;
         for (const {date} of headroom.shortages)
-          expect(steps.filter(({neededBy}) => neededBy <= date && addMonths(neededBy, 5) >= date)).not.toEqual([]);
+          expect(steps.filter(({neededBy}) => neededBy <= date && addMonths(neededBy, step) >= date)).not.toEqual([]);
         shortages += headroom.shortages.length;
         for (const {clusters, capacity} of headroom.months)
           expect(capacity ?? clusters).toBeGreaterThanOrEqual(clusters);
@@ -292,7 +303,7 @@ describe("remaining capacity and scheduled purchases", () => {
       {
         numRuns: tries(300, 12),
         endOnFailure: true,
-        examples: [[secondRegionSoon], [metricsMoveOut], [fastInCloud], [fastOnHosts]]
+        examples: [[secondRegionSoon], [metricsMoveOut], [fastInCloud], [fastOnHosts], [fullOnLastDay]]
       }
     );
     expect(shortages).toBeGreaterThan(tries(300, 12) / 3);

@@ -221,10 +221,9 @@ describe("purchase schedule", () => {
           expect([index, late]).toEqual([index, false]);
           expect(after?.vcpu).toBe(findPeak((plan) => getPlanHardwareTotals(plan).vcpu.plan, lastsTo));
           expect(after?.memoryGiB).toBe(findPeak((plan) => getPlanHardwareTotals(plan).memoryGiB.plan, lastsTo));
-          expect(after?.objectTB).toBeCloseTo(
-            findPeak(({totals}) => totals.objectTB.plan, lastsTo),
-            6
-          );
+          // Object storage is reserved in tenths of a TB, so less growth than that needs no order.
+          const peakTB = findPeak(({totals}) => totals.objectTB.plan, lastsTo);
+          expect(Math.ceil(10 * (after?.objectTB ?? 0))).toBe(Math.ceil(10 * peakTB));
           expect(
             Math.abs(
               (after?.storageGB ?? 0) / findPeak((plan) => getPlanHardwareTotals(plan).storageGB.plan, lastsTo) - 1
@@ -295,9 +294,8 @@ describe("purchase schedule", () => {
       DECEMBER
     );
     const [now, next] = buildActionPlan(forecast, onprem).filter(({what}) => what.includes("more host"));
-    // Each region needs its VMs' memory on hosts with 472 usable GiB, and a spare. The smallest server with 512 GiB
-    // costs $52,200.
-    // The order covers the purchase period.
+    // Each region needs its VMs' memory on hosts with 472 usable GiB, and a spare. A host costs
+    // $4,000 + 64 × $85 + 512 × $35 + 3.84 × $750. The order covers the purchase period.
     const lines = forecast.periods[0].plan.provisioned?.lines ?? [];
     const memoryByRegion = rollup(
       lines,
@@ -308,7 +306,7 @@ describe("purchase schedule", () => {
     const ordered = Number(/^Order (\d+) more hosts/.exec(now?.what ?? "")?.[1]);
     // Large VMs leave gaps, which can take one more host per region.
     expect(ordered - minimum).toSatisfy((gaps: number) => gaps >= 0 && gaps <= 3);
-    expect(forecast.money?.atStart).toBe(ordered * 52_200);
+    expect(forecast.money?.atStart).toBe(ordered * 30_240);
     expect(now?.neededBy).toBe("2027-01-01");
     expect(String(next?.neededBy) > "2027-01-01").toBe(true);
   });
