@@ -40,7 +40,7 @@ describe("plan() messages about capacity limits", () => {
       message: "Well within all limits. Closest limit: 6,000 VMs per Prism Central vs. an unofficial limit of 12,500."
     });
     expect(notices.filter(({code}) => code === "flags-needed").map(({message}) => message)).toEqual([
-      "Apply this plan's controller flags yourself, because the NKP installer does not set them. With the default flags, a limit is exceeded: the core CAPI controller takes 18 minutes to catch up after a restart; its sync period is 10 minutes. The planned flags raise the limit to 20."
+      "Apply this plan's controller flags yourself, because the NKP installer does not set them. With the default flags, a limit is exceeded: the core CAPI controller takes 18 minutes to catch up after a restart; its sync period is 10 minutes. The planned flags raise the limit from 10 to 20."
     ]);
   });
 
@@ -49,7 +49,7 @@ describe("plan() messages about capacity limits", () => {
       plan({clusters: 900, machines: 15_900, provider: "aws", platform: "cluster-api"}, catalog)
     );
     expect(close.find(({code}) => code === "flags-needed")?.message).toMatch(
-      /takes 10\.\d minutes .*; its sync period is 10 minutes\. The planned flags raise the limit to 20\.$/
+      /takes 10\.\d minutes .*; its sync period is 10 minutes\. The planned flags raise the limit from 10 to 20\.$/
     );
   });
 

@@ -79,8 +79,8 @@ describe("the schedule of actions that fleet growth requires", () => {
       forecastGrowth({clusters: 8, provider: "vsphere", ownHosts}, onprem, TODAY),
       onprem
     );
-    // The price is that of the cheapest server of at least this size in data/prices/onprem.csv.
-    expect(growing.map(({what}) => what)).toContain("Order 1 more host for about $24,200");
+    // The parts in data/prices/onprem.csv cost $4,000 + 32 × $85 + 256 × $35 + 3.84 × $750.
+    expect(growing.map(({what}) => what)).toContain("Order 1 more host for about $18,560");
   });
 
   test("schedules adding worker nodes when a fleet outgrows a three-node management cluster", () => {

@@ -98,10 +98,7 @@ describe("workers", () => {
   });
 });
 
-test.each([
-  [7.5, true],
-  [8.5, false]
-])("a first order whose dedicated observability nodes add %f percent has them: %s", (percent, isDedicated) => {
+test.each([7.5, 20])("a first order has dedicated observability nodes even if they add %f percent", (percent) => {
   const fleet = {clusters: 100, machines: 4_000, growthPercent: 0, centraliseMetrics: true} as const;
   const unpriced = {...fleet, vmSizes: ["8x32", "4x32"]};
   const shared = countNodes(planOnPremises({...unpriced, observabilityNodes: "shared"}));
@@ -111,7 +108,7 @@ test.each([
 
   const deployed = planOnPremises({...fleet, clusters: 61, machines: 400, vmSizes}).design;
   const order = planOnPremises({...fleet, vmSizes}, {mode: "grow", deployed, isDraft: true});
-  expect(findPool(order, "observability") !== undefined).toBe(isDedicated);
+  expect(findPool(order, "observability")).toBeDefined();
 });
 
 test.each([
