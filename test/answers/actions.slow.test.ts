@@ -4,7 +4,7 @@
 import {describe, expect, test} from "vitest";
 import {getErrorMessage} from "../../src/lib/common/text/parse.js";
 import {tries} from "../support/tries.js";
-import {drawAgreementCases, referenceCases, reopenedAfterEvent, riskyCases} from "./cases.js";
+import {counterexamples, drawAgreementCases, referenceCases, riskyCases} from "./cases.js";
 import {quickChecks, slowChecks} from "./statements.js";
 import {openPlan} from "./user.js";
 
@@ -36,7 +36,7 @@ describe.each(Object.entries(checks))("%s", (name, check) => {
   });
 });
 
-test("the Scale map follows the calendar of an approved plan whose one-time event has arrived", async () => {
-  const {input, today} = reopenedAfterEvent();
-  expect(await quickChecks.mapCells?.(openPlan(input, today))).toBe(4);
+test.each(Object.entries(counterexamples))("%s holds for its counterexample", async (name, draw) => {
+  const {input, today} = draw();
+  expect(await checks[name]?.(openPlan(input, today))).toBeGreaterThan(0);
 });

@@ -317,21 +317,55 @@ export const timedCases = {
   approvedBank: () => reopenApproved(referenceBank, REVIEW_DATE, REVIEW_DATE, 420)
 } as const satisfies Readonly<Record<string, () => AgreementCase>>;
 
-/** Ten months after its approval, this plan has two months of its purchase period left. */
-export const reopenedAfterEvent = (): AgreementCase =>
-  reopenApproved(
-    {
-      clusters: 682,
-      machines: 21_824,
-      growthPercent: 20,
-      growthEvents: ["2027-04:1364"],
-      provider: "gcp",
-      commitment: "1yr",
-      regions: evenly("fra", "ams"),
-      centraliseMetrics: true,
-      sizedFor: "first-order"
-    },
-    "2026-10-30",
-    "2027-08-30",
-    1_364
-  );
+/** Plans on which a statement once failed, by the name of its check. */
+export const counterexamples: Readonly<Record<string, () => AgreementCase>> = {
+  // Ten months after its approval, this plan has two months of its purchase period left.
+  mapCells: () =>
+    reopenApproved(
+      {
+        clusters: 682,
+        machines: 21_824,
+        growthPercent: 20,
+        growthEvents: ["2027-04:1364"],
+        provider: "gcp",
+        commitment: "1yr",
+        regions: evenly("fra", "ams"),
+        centraliseMetrics: true,
+        sizedFor: "first-order"
+      },
+      "2026-10-30",
+      "2027-08-30",
+      1_364
+    ),
+  // The bare-metal nodes are smaller than their servers, and grow without an order.
+  orderDates: () =>
+    reopenApproved(
+      {
+        clusters: 24,
+        machines: 240,
+        provider: "metal3",
+        bareMetal: true,
+        regions: evenly("dc1", "eu-central-1"),
+        regionProviders: ["eu-central-1:aws"],
+        basis: "larger",
+        sizedFor: "first-order"
+      },
+      "2026-11-30",
+      "2027-08-30",
+      48
+    ),
+  // Each management cluster is within the tested number of Machines until it takes over from the other.
+  failoverVerdict: () =>
+    createCase(
+      {
+        clusters: 1_076,
+        machines: 23_672,
+        growthPercent: -15,
+        regions: evenly("east", "west"),
+        survive: "region",
+        basis: "guide",
+        sizedFor: "first-order"
+      },
+      "2027-08-30"
+    )
+};

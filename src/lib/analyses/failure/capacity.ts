@@ -27,7 +27,7 @@ import {type InstanceCountChange, sumInstanceChangesByType} from "../../model/co
 import {measureHosts} from "../../model/evaluation/host-usage.js";
 import {findBucketReplica} from "../../model/fleet/bucket-replica.js";
 import {bucketReaders} from "../../model/fleet/failover-reserve.js";
-import {keepsZoneReserve} from "../../model/placement/failover-policy.js";
+import {keepsZoneReserve, resolveFailoverReserve} from "../../model/placement/failover-policy.js";
 import {isProvidedByManagedService} from "../../model/plan/hardware.js";
 import type {TraceablePlan} from "../../model/plan/plan.js";
 import {getZonesPerRegion} from "./losses.js";
@@ -220,7 +220,9 @@ export function listLimitsExceededAfterFailover(
   after: Pick<TraceablePlan, "limits">,
   before: TraceablePlan
 ): LimitExceededAfterFailover[] {
-  const exceededBefore = new Set(before.limits.filter(({status}) => status === "over").map(({id}) => id));
+  // A plan with a reserve compares its own limits with the load after a failure, so they say nothing about before it.
+  const hasReserve = resolveFailoverReserve(before.scenario) !== "none" && before.demand.managementClusters.length > 1;
+  const exceededBefore = new Set(before.limits.flatMap(({id, status}) => (status === "over" && !hasReserve ? id : [])));
   return after.limits
     .filter((limit) => limit.class !== "policy" && limit.status === "over")
     .map((limit) => ({

@@ -72,7 +72,7 @@ export function approvePlan(forecast: GrowthForecast): ScenarioInput {
 }
 
 /** An approved plan's next order is due before its period starts, so approving the plan again includes that order. */
-function findLastApprovedMonth(forecast: GrowthForecast): number {
+export function findLastApprovedMonth(forecast: GrowthForecast): number {
   if (!forecast.growth.scenario.approved) return 0;
   const due = listOrders(forecast).findLast(
     ({isDue, items}) => isDue && items.some((item) => addsHardware(item) && hasLeadTime(item))
