@@ -215,7 +215,7 @@ describe("purchase schedule", () => {
         const outlook = buildHardwareAndCostForecast(forecast, onprem);
         const reserved = buildActionPlan(forecast, onprem).filter(({kind}) => kind === "reserve");
         expect(reserved).toHaveLength(purchases.length);
-        expect(purchases.length).toBeLessThanOrEqual(Math.ceil(months.length / 13));
+        expect(purchases.length).toBeLessThanOrEqual(Math.ceil(input.horizon / 12));
         for (const [index, {late, month, lastsTo, reserved: reservation}] of purchases.entries()) {
           const after = reservation?.after;
           expect([index, late]).toEqual([index, false]);
@@ -230,7 +230,8 @@ describe("purchase schedule", () => {
             )
           ).toBeLessThan(0.01);
           expect(outlook.months[month]?.has.vcpu).toBe(after?.vcpu);
-          expect(reserved[index]?.what).toContain(`${formatNumber(after?.vcpu ?? 0)} vCPU`);
+          const addsVcpu = after?.vcpu !== reservation?.before.vcpu;
+          expect(reserved[index]?.what.includes(`${formatNumber(after?.vcpu ?? 0)} vCPU`)).toBe(addsVcpu);
         }
         expect(purchases.at(-1)?.reserved?.after.vcpu).toBe(findPeak((plan) => getPlanHardwareTotals(plan).vcpu.plan));
       }),
