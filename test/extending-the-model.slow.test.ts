@@ -71,7 +71,7 @@ const withNimbus: DataFileReader = (path) => {
     (text, [from, to]) => text.replaceAll(from, to),
     readDataFile(path.replace("nimbus", "vsphere"))
   );
-  return text.replaceAll(/,director-(maximums|operations|sessions),/g, ",capn,");
+  return text.replaceAll(/,director-(maximums|operations|sessions|session-count),/g, ",capn,");
 };
 
 describe("extending the model", () => {
