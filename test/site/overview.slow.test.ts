@@ -47,7 +47,7 @@ describe("the Overview page", () => {
       const {page} = await visit(query, {example: true, folded: false});
       await revealSection(page, "details");
 
-      expect(await textOf(page, ".lead")).toMatch(/^Sized for [^.]+\. [^.]+(\.\d[^.]+)?\.\s*(Size for growth\.\s*)?$/);
+      expect(await textOf(page, ".lead")).toMatch(/^Sized for [^.]+\. (Size for growth\. )?[^.]+(\.\d[^.]+)?\.\s*$/);
       // The design options state what the alternatives give up.
       expect(await page.locator(".warning:not(#layouts *), .level-warning").allTextContents()).toEqual([]);
     }
