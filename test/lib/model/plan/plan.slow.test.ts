@@ -186,7 +186,7 @@ function expectNoLessHardware({classes: _, ...input}: ScenarioInput, clusters: n
   // Nodes that are sized by memory have the minimum vCPU and disk, so fewer and larger ones have less of both in total.
   const hasFewerNodes = after.totals.nodes.plan < before.totals.nodes.plan;
   const factor = after.totals.nodes.plan === before.totals.nodes.plan ? 1 : 0.75;
-  // Every worker has space for Prometheus's volume until Prometheus gets nodes of its own.
+  // Every worker has space for Prometheus's volume until Prometheus gets dedicated nodes.
   const hasOwnNodes = ({bill}: Plan) => bill.some(({role}) => role === "observability");
   const freesDisks = hasOwnNodes(after) && !hasOwnNodes(before);
   const resources = ["memoryGiB", "vcpu", "storageGB"] as const;
