@@ -152,6 +152,18 @@ describe("the layout table", () => {
     ]);
   });
 
+  test("says why the cheapest layout is not recommended if it saves less than 5%", () => {
+    const {rows} = compare({clusters: 1_800, minManagementClusters: 3, horizon: 12}, "ranked");
+    const cheapest = rows.find(({isLowestCost}) => isLowestCost) as PricedLayout;
+    const recommended = rows.find(({isRecommended}) => isRecommended) as PricedLayout;
+    const saving = 1 - cheapest.offer.design.tco / recommended.offer.design.tco;
+
+    expect(saving).toBeGreaterThan(0);
+    expect(saving).toBeLessThan(0.05);
+    expect(cheapest.verdict).toContain("5%");
+    expect(recommended.verdict).toBe("");
+  });
+
   test("adds the design that meets a requirement which the named layouts miss", () => {
     const {rows} = compare({...small, maxBlastRadius: 25}, "ranked");
     expect(rows.filter(({id, meetsRequirements}) => meetsRequirements && id !== "failover")).toMatchObject([
