@@ -44,6 +44,7 @@ const NODES = "/api/v1/nodes";
 const POLL_MS = 200;
 /** The scheduler learns of nodes and pods through separate watches, so it gets this long to catch up. */
 const WATCH_MS = 1_000;
+const TIMEOUT_SECONDS = 60;
 
 const findReason = ({status}: PodObject) => status.conditions?.find(({reason}) => reason === "Unschedulable")?.message;
 
@@ -100,11 +101,13 @@ async function schedule(
   nodes: readonly SimulatedNode[],
   pods: readonly GeneratedPod[]
 ): Promise<Placement[]> {
+  const deadline = performance.now() + 1_000 * TIMEOUT_SECONDS;
   let wasSettled = false;
   await sleep(WATCH_MS);
   for (;;) {
     const {items} = (await api.get("/api/v1/pods")) as {items: PodObject[]};
     const placements: Placement[] = [];
+    const undecided: string[] = [];
     for (const pod of pods) {
       const {name, namespace, labels, spec} = pod;
       const object = items.find(({metadata}) => metadata.name === name);
@@ -118,11 +121,15 @@ async function schedule(
       const node = nodes.find((candidate) => candidate.name === object.spec.nodeName);
       const reason = object.status.nominatedNodeName ? undefined : findReason(object);
       if (node || reason) placements.push({pod, node, reason});
+      else undecided.push(`${name}: ${JSON.stringify(object.status)}`);
     }
 
     // A rejection counts only if it lasts, because the scheduler retries when the cluster changes.
     const isSettled = placements.length === pods.length;
     if (isSettled && (wasSettled || placements.every(({node}) => node))) return placements;
+    if (performance.now() > deadline)
+      throw new Error([`the scheduler has not settled after ${TIMEOUT_SECONDS} s`, ...undecided].join("\n"));
+
     wasSettled = isSettled;
     await sleep(isSettled ? 2 * WATCH_MS : POLL_MS);
   }
