@@ -446,10 +446,10 @@
           - "Now: Launch 3 × m6a.2xlarge and 5 × r6i.2xlarge. This covers the 767 clusters of the first purchase period"
           - "Now: Install with this plan's controller flags. With the default flags and 920 clusters, the core CAPI controller takes 12 minutes to catch up after a restart; its sync period is 10 minutes"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,644 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1 (staying within 5 Elastic IPs would require 607 accounts), unless you have already done so. Repeat the regional requests in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
-          - "By December 2027: Order 3 × r6i.2xlarge to replace 3 × m6a.2xlarge. Control plane memory runs out in May 2028, at 904 workload clusters. That is within the purchase period that starts in December 2027. This amount also covers growth to 920 clusters (June 2028)"
+          - "By December 2027: Order 3 × r6i.2xlarge to replace 3 × m6a.2xlarge. Control plane memory runs out in May 2028, at 904 workload clusters. That is within the purchase period that starts in December 2027. This order is sized for growth to 920 clusters (June 2028)"
           - "By June 2028: Add 1 management cluster to serve us-east-1. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters. Existing workload clusters stay where they are"
-          - "By June 2028: Order 8 × m6a.xlarge. Platform worker CPU runs out in October 2028, at 972 workload clusters. That is within the purchase period that starts in June 2028. This amount also covers growth to 1,008 clusters (December 2028)"
-          - "By June 2029: Order 2 × m6a.xlarge. Platform worker memory runs out in August 2029, at 1,121 workload clusters. That is within the purchase period that starts in June 2029. This amount also covers growth to 1,210 clusters (December 2029)"
+          - "By June 2028: Order 8 × m6a.xlarge. Platform worker CPU runs out in October 2028, at 972 workload clusters. That is within the purchase period that starts in June 2028. This order is sized for growth to 1,008 clusters (December 2028)"
+          - "By June 2029: Order 2 × m6a.xlarge. Platform worker memory runs out in August 2029, at 1,121 workload clusters. That is within the purchase period that starts in June 2029. This order is sized for growth to 1,210 clusters (December 2029)"
         regionBlastRadius: 1
         redundancyGap: "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 2.4 h)."
         managedAfter:
@@ -490,8 +490,8 @@
         actions:
           - "Now: Launch 6 × m6a.xlarge and 10 × m6a.2xlarge. This covers the 767 clusters of the first purchase period"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,612 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Repeat the regional requests in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
-          - "By June 2027: Order 6 × m6a.2xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in September 2027, at 792 workload clusters. That is within the purchase period that starts in June 2027. This amount also covers growth to 840 clusters (December 2027)"
-          - "By December 2028: Order 2 × m6a.2xlarge. Platform worker memory runs out in January 2029, at 1,022 workload clusters. This amount also covers growth to 1,104 clusters (June 2029)"
+          - "By June 2027: Order 6 × m6a.2xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in September 2027, at 792 workload clusters. That is within the purchase period that starts in June 2027. This order is sized for growth to 840 clusters (December 2027)"
+          - "By December 2028: Order 2 × m6a.2xlarge. Platform worker memory runs out in January 2029, at 1,022 workload clusters. This order is sized for growth to 1,104 clusters (June 2029)"
         regionBlastRadius: 0.5
         redundancyGap: No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters.
         managedAfter:
@@ -532,10 +532,10 @@
           - "Now: Launch 6 × m6a.2xlarge and 10 × r6i.2xlarge. This covers the 767 clusters of the first purchase period"
           - "Now: Install with this plan's controller flags. With the default flags and 920 clusters, the core CAPI controller takes 12 minutes to catch up after a restart; its sync period is 10 minutes"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,676 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,117 network interfaces and 3,035 security groups in us-east-1 (staying within 5 Elastic IPs would require 607 accounts), unless you have already done so. Repeat the regional requests in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
-          - "By December 2027: Order 6 × r6i.2xlarge to replace 6 × m6a.2xlarge. Control plane memory runs out in May 2028, at 904 workload clusters. That is within the purchase period that starts in December 2027. This amount also covers growth to 920 clusters (June 2028)"
+          - "By December 2027: Order 6 × r6i.2xlarge to replace 6 × m6a.2xlarge. Control plane memory runs out in May 2028, at 904 workload clusters. That is within the purchase period that starts in December 2027. This order is sized for growth to 920 clusters (June 2028)"
           - "By June 2028: Add 2 management clusters to serve us-east-1 and eu-west-1. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters. Existing workload clusters stay where they are"
-          - "By June 2028: Order 16 × m6a.2xlarge. Platform worker CPU runs out in October 2028, at 972 workload clusters. That is within the purchase period that starts in June 2028. This amount also covers growth to 1,008 clusters (December 2028)"
-          - "By December 2028: Order 2 × m6a.2xlarge. Platform worker memory runs out in January 2029, at 1,022 workload clusters. This amount also covers growth to 1,104 clusters (June 2029)"
+          - "By June 2028: Order 16 × m6a.2xlarge. Platform worker CPU runs out in October 2028, at 972 workload clusters. That is within the purchase period that starts in June 2028. This order is sized for growth to 1,008 clusters (December 2028)"
+          - "By December 2028: Order 2 × m6a.2xlarge. Platform worker memory runs out in January 2029, at 1,022 workload clusters. This order is sized for growth to 1,104 clusters (June 2029)"
         regionBlastRadius: 0.5
         redundancyGap: ""
         managedAfter:
@@ -578,9 +578,9 @@
         actions:
           - "Now: Launch 11 × m6a.xlarge and 10 × m6a.2xlarge. This covers the 767 clusters of the first purchase period"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,636 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,115 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Repeat the regional requests in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
-          - "By June 2027: Order 6 × m6a.2xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in September 2027, at 792 workload clusters. That is within the purchase period that starts in June 2027. This amount also covers growth to 840 clusters (December 2027)"
-          - "By December 2027: Order 1 × m6a.xlarge. Fleet controller CPU runs out in June 2028, at 915 workload clusters. That is within the purchase period that starts in December 2027. This amount also covers growth to 920 clusters (June 2028)"
-          - "By December 2028: Order 2 × m6a.2xlarge. Platform worker memory runs out in January 2029, at 1,022 workload clusters. This amount also covers growth to 1,104 clusters (June 2029)"
+          - "By June 2027: Order 6 × m6a.2xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in September 2027, at 792 workload clusters. That is within the purchase period that starts in June 2027. This order is sized for growth to 840 clusters (December 2027)"
+          - "By December 2027: Order 1 × m6a.xlarge. Fleet controller CPU runs out in June 2028, at 915 workload clusters. That is within the purchase period that starts in December 2027. This order is sized for growth to 920 clusters (June 2028)"
+          - "By December 2028: Order 2 × m6a.2xlarge. Platform worker memory runs out in January 2029, at 1,022 workload clusters. This order is sized for growth to 1,104 clusters (June 2029)"
         regionBlastRadius: 0.5
         redundancyGap: No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters.
         managedAfter:
@@ -910,11 +910,11 @@
         actions:
           - "Now: Launch 3 × Standard_D8s_v5, 5 × Standard_D4s_v5 and 78 × Standard_D16s_v5. This covers the 164 clusters of the first purchase period"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,451 vCPU and 520 public IP addresses (staying within 10 public IP addresses would require 52 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,451 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
-          - "By June 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 164 workload clusters. This amount also covers growth to 180 clusters (December 2027)"
-          - "By December 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 181 workload clusters. This amount also covers growth to 197 clusters (June 2028)"
-          - "By June 2028: Order 9 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2028, at 198 workload clusters. This amount also covers growth to 216 clusters (December 2028)"
-          - "By December 2028: Order 10 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029, at 217 workload clusters. This amount also covers growth to 237 clusters (June 2029)"
-          - "By June 2029: Order 1 × Standard_D4s_v5 and 10 × Standard_D16s_v5, and 3 × Standard_D16s_v5 to replace 3 × Standard_D8s_v5. Hosted control plane node CPU runs out in July 2029, at 238 workload clusters. This amount also covers growth to 259 clusters (December 2029)"
+          - "By June 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 164 workload clusters. This order is sized for growth to 180 clusters (December 2027)"
+          - "By December 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 181 workload clusters. This order is sized for growth to 197 clusters (June 2028)"
+          - "By June 2028: Order 9 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2028, at 198 workload clusters. This order is sized for growth to 216 clusters (December 2028)"
+          - "By December 2028: Order 10 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029, at 217 workload clusters. This order is sized for growth to 237 clusters (June 2029)"
+          - "By June 2029: Order 1 × Standard_D4s_v5 and 10 × Standard_D16s_v5, and 3 × Standard_D16s_v5 to replace 3 × Standard_D8s_v5. Hosted control plane node CPU runs out in July 2029, at 238 workload clusters. This order is sized for growth to 259 clusters (December 2029)"
         regionBlastRadius: 1
         redundancyGap: No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
         managedAfter:
@@ -955,11 +955,11 @@
         actions:
           - "Now: Launch 16 × Standard_D4s_v5 and 80 × Standard_D16s_v5. This covers the 164 clusters of the first purchase period"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,486 vCPU and 522 public IP addresses (staying within 10 public IP addresses would require 53 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,486 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
-          - "By June 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 166 workload clusters. This amount also covers growth to 180 clusters (December 2027)"
-          - "By December 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 182 workload clusters. This amount also covers growth to 197 clusters (June 2028)"
-          - "By June 2028: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2028, at 200 workload clusters. That is within the purchase period that starts in June 2028. This amount also covers growth to 216 clusters (December 2028)"
-          - "By December 2028: Order 10 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029, at 216 workload clusters. This amount also covers growth to 237 clusters (June 2029)"
-          - "By June 2029: Order 10 × Standard_D16s_v5, and 6 × Standard_D8s_v5 to replace 6 × Standard_D4s_v5. Hosted control plane node CPU runs out in July 2029, at 238 workload clusters. This amount also covers growth to 259 clusters (December 2029)"
+          - "By June 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 166 workload clusters. This order is sized for growth to 180 clusters (December 2027)"
+          - "By December 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 182 workload clusters. This order is sized for growth to 197 clusters (June 2028)"
+          - "By June 2028: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2028, at 200 workload clusters. That is within the purchase period that starts in June 2028. This order is sized for growth to 216 clusters (December 2028)"
+          - "By December 2028: Order 10 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029, at 216 workload clusters. This order is sized for growth to 237 clusters (June 2029)"
+          - "By June 2029: Order 10 × Standard_D16s_v5, and 6 × Standard_D8s_v5 to replace 6 × Standard_D4s_v5. Hosted control plane node CPU runs out in July 2029, at 238 workload clusters. This order is sized for growth to 259 clusters (December 2029)"
         regionBlastRadius: 1
         redundancyGap: No failover capacity. If a management cluster fails, 75 hosted control planes go down with it and must be restored from backups.
         managedAfter:
@@ -1000,11 +1000,11 @@
         actions:
           - "Now: Launch 6 × Standard_D8s_v5, 10 × Standard_D4s_v5 and 156 × Standard_D16s_v5. This covers the 164 clusters of the first purchase period"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 16,470 vCPU and 522 public IP addresses (staying within 10 public IP addresses would require 53 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 16,470 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
-          - "By June 2027: Order 16 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 164 workload clusters. This amount also covers growth to 180 clusters (December 2027)"
-          - "By December 2027: Order 16 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 181 workload clusters. This amount also covers growth to 197 clusters (June 2028)"
-          - "By June 2028: Order 18 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2028, at 198 workload clusters. This amount also covers growth to 216 clusters (December 2028)"
-          - "By December 2028: Order 20 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029, at 217 workload clusters. This amount also covers growth to 237 clusters (June 2029)"
-          - "By June 2029: Order 2 × Standard_D4s_v5 and 20 × Standard_D16s_v5, and 6 × Standard_D16s_v5 to replace 6 × Standard_D8s_v5. Hosted control plane node CPU runs out in July 2029, at 238 workload clusters. This amount also covers growth to 259 clusters (December 2029)"
+          - "By June 2027: Order 16 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 164 workload clusters. This order is sized for growth to 180 clusters (December 2027)"
+          - "By December 2027: Order 16 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 181 workload clusters. This order is sized for growth to 197 clusters (June 2028)"
+          - "By June 2028: Order 18 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2028, at 198 workload clusters. This order is sized for growth to 216 clusters (December 2028)"
+          - "By December 2028: Order 20 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029, at 217 workload clusters. This order is sized for growth to 237 clusters (June 2029)"
+          - "By June 2029: Order 2 × Standard_D4s_v5 and 20 × Standard_D16s_v5, and 6 × Standard_D16s_v5 to replace 6 × Standard_D8s_v5. Hosted control plane node CPU runs out in July 2029, at 238 workload clusters. This order is sized for growth to 259 clusters (December 2029)"
         regionBlastRadius: 1
         redundancyGap: No failover capacity. If a management cluster fails, 75 hosted control planes go down with it and must be restored from backups.
         managedAfter:
