@@ -1,4 +1,4 @@
-// Calculates how much of each reference plan's RAM rests on estimates, and checks the table in docs/accuracy.md.
+// Calculates how much of each reference plan's RAM is based on estimates, and checks the table in docs/accuracy.md.
 // After a change to the model, copy the table from this test's failure message.
 
 import {readFileSync} from "node:fs";
@@ -43,7 +43,7 @@ function getFirstOrderGiB(input: ScenarioInput, today: string): number {
   return planBom(prepared.input, prepared.catalog).ordered.totals.memoryGiB.plan;
 }
 
-test("the manual gives the share of each reference plan's RAM that rests on estimates", () => {
+test("the manual gives the share of each reference plan's RAM that is based on estimates", () => {
   const columns = Object.values(plans).map((createCase) => {
     const {input, today} = createCase();
     const total = getFirstOrderGiB(input, today);
