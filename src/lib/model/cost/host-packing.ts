@@ -164,13 +164,14 @@ export function convertBomLineToVmGroup(
     id,
     group: isControlPlaneOrEtcdBomRole(role) && !line.sharesServer ? id : null,
     isSpread: isSpreadAcrossServers(role) || line.sharesServer === true,
-    ...(line.isCeph && {hasOwnDrives: true}),
     count: Math.max(nodes, count) * parts,
     cores: Math.max(cores / parts, fillsServer ? host.cores : 0),
     memoryGiB: Math.max(memoryGiB / parts, fillsServer ? host.memoryGiB : 0),
     diskGB: isOnDrives ? 0 : storageGB / parts,
     drivesGB: isOnDrives ? storageGB : 0,
     iops: iops ?? 0,
+    // Properties after a spread are several times slower to create.
+    ...(line.isCeph && {hasOwnDrives: true}),
     ...(fillsServer && {bareMetal: {cores, memoryGiB}})
   };
 }

@@ -38,8 +38,15 @@ export const scaleClusterProfiles = memoize(
       );
       for (const [index, row] of rows.entries()) counts.set(row, shares[index] ?? 0);
     }
-    return classes.map((row) => ({...row, clusters: counts.get(row) ?? 0})).filter((row) => row.clusters > 0);
+    return classes.map((row) => withClusters(row, counts.get(row) ?? 0)).filter((row) => row.clusters > 0);
   },
+  undefined,
+  MAX_CACHED_SIZES
+);
+
+/** A small row has the same count at many fleet sizes. */
+const withClusters = memoize(
+  (row: ClusterProfile, clusters: number): ClusterProfile => ({...row, clusters}),
   undefined,
   MAX_CACHED_SIZES
 );
