@@ -11,11 +11,11 @@ const parts = (...args: string[]) =>
 describe("headroom sweep", () => {
   test("produces identical output in parallel and in single-core shards", {timeout: 240_000}, () => {
     // Rows with more clusters than machines cannot be planned.
-    const grid = ["--clusters", "1..2100", "--machines", "50,6000"];
+    const grid = ["--clusters", "1..2100", "--machines", "50,600"];
     const whole = headroom("sweep", ...grid);
     expect([whole.status, whole.stderr]).toEqual([
       0,
-      ['headroom: 2,050 rows could not be planned. See the "error" column.']
+      ['headroom: 3,550 rows could not be planned. See the "error" column.']
     ]);
     expect(whole.stdout === parts(...grid)).toBe(true);
     expect(whole.stdout.split("\r\n")).toHaveLength(4_202);

@@ -2,6 +2,7 @@
 
 import {describe, expect, test} from "vitest";
 import {coveredProviders, generateScenarios, listChoices} from "../../scripts/diff/scenarios.js";
+import {lazy} from "../../src/lib/common/engine/value.js";
 import {validateScenario} from "../../src/lib/inputs/scenario/file.js";
 import {catalog} from "../support/library.js";
 import {
@@ -52,16 +53,23 @@ describe("the plan for a generated scenario", () => {
 });
 
 describe("the forecast for a generated scenario", () => {
-  test.each([
-    ["passes evaluation at its capacity, and fails with one more cluster", findWrongCapacity],
-    ["has nothing that is full before its capacity", findEarlierCeilings],
-    ["passes evaluation in every month with what is installed and ordered", findUncoveredMonths],
-    ["changes its node pools only when they fail, and then for at least a quarter", findNeedlessChanges],
-    ["has payments and depreciation that add up to the TCO", findUnbalancedPayments]
-  ])("%s", (_, findViolations) => {
-    const violations = scenarios.flatMap((scenario, index) =>
-      findViolations(scenario).map((violation) => `#${index + 1}: ${violation}`)
-    );
-    expect(violations).toEqual([]);
+  const checks = Object.entries({
+    "passes evaluation at its capacity, and fails with one more cluster": findWrongCapacity,
+    "has nothing that is full before its capacity": findEarlierCeilings,
+    "passes evaluation in every month with what is installed and ordered": findUncoveredMonths,
+    "changes its node pools only when they fail, and then for at least a quarter": findNeedlessChanges,
+    "has payments and depreciation that add up to the TCO": findUnbalancedPayments
+  });
+
+  // A forecast lives as long as its input. Copies let each one be collected after its checks, which keeps the heap small.
+  const listViolations = lazy(() =>
+    scenarios.flatMap((scenario, index) => {
+      const input = structuredClone(scenario);
+      return checks.flatMap(([check, find]) => find(input).map((text) => ({check, text: `#${index + 1}: ${text}`})));
+    })
+  );
+
+  test.each(checks)("%s", (name) => {
+    expect(listViolations().flatMap(({check, text}) => (check === name ? text : []))).toEqual([]);
   });
 });

@@ -1,29 +1,36 @@
-// Counts the calls of model functions with V8's coverage counters, so that the model needs no instrumentation.
+// Counts the calls of model functions with conditional breakpoints, so that the model needs no instrumentation. V8's
+// coverage counters would turn off optimization for all code.
 
 import {Session} from "node:inspector/promises";
-import {sum} from "d3-array";
+import {resolveDesign} from "../../src/lib/model/fleet/resolve-design.js";
+import {resolveFromCounts} from "../../src/lib/model/fleet/size-design.js";
+import {sizeNodeGroupsForEstimatedLoad} from "../../src/lib/model/nodes/node-groups.js";
 
 /** Returns the number of designs that some work resolves. */
 export const countDesigns = (work: () => unknown): Promise<number> =>
-  countCalls(["resolveDesign", "resolveFromCounts"], work);
+  countCalls([resolveDesign, resolveFromCounts], work);
 
-/** Returns how often some work sizes the node pools of a management cluster. */
-export const countPoolSizings = (work: () => unknown): Promise<number> => countCalls(["buildPools"], work);
+/** Returns how often some work calculates the node pools of a management cluster. */
+export const countPoolSizings = (work: () => unknown): Promise<number> =>
+  countCalls([sizeNodeGroupsForEstimatedLoad], work);
 
-async function countCalls(names: readonly string[], work: () => unknown): Promise<number> {
+async function countCalls(functions: readonly {name: string}[], work: () => unknown): Promise<number> {
+  const counter = {functions, calls: 0};
+  Reflect.set(globalThis, "callCounter", counter);
   const session = new Session();
   session.connect();
   try {
-    await session.post("Profiler.enable");
-    await session.post("Profiler.startPreciseCoverage", {callCount: true});
+    await session.post("Debugger.enable");
+    for (const index of functions.keys()) {
+      const {result} = await session.post("Runtime.evaluate", {expression: `callCounter.functions[${index}]`});
+      const breakpoint = {objectId: result.objectId, condition: "void callCounter.calls++"};
+      await session.post("Debugger.setBreakpointOnFunctionCall", breakpoint);
+    }
     await work();
-    const {result} = await session.post("Profiler.takePreciseCoverage");
-    const functions = result.flatMap((script) => script.functions);
-    const count = sum(functions, ({functionName, ranges}) => (names.includes(functionName) ? ranges[0]?.count : 0));
-    if (!count) throw new Error(`No call of ${names[0]}() was counted.`);
-    return count;
+    if (!counter.calls) throw new Error(`No call of ${functions[0]?.name}() was counted.`);
+    return counter.calls;
   } finally {
-    await session.post("Profiler.stopPreciseCoverage");
     session.disconnect();
+    Reflect.deleteProperty(globalThis, "callCounter");
   }
 }
