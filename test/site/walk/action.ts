@@ -64,7 +64,7 @@ export const editHardware = (selector: string): Action => ({
   list: (meeting) =>
     meeting.find(`:is(${selector}):enabled`).evaluateAll((all: (HTMLInputElement | HTMLSelectElement)[]) =>
       all.map((control) => {
-        const name = control.ariaLabel?.replace(/,.*: /, "~").replace(/ \(.*/, "");
+        const name = control.ariaLabel?.replace(/,.*: /, "~").replace(/ \(automatic\)$/, "");
         if (!("options" in control)) return `${name}=${Number(control.value) + 2}`;
         const options = [...control.options].filter(({value, disabled}) => /\d/.test(value) && !disabled);
         const index = options.findIndex(({text}) => text.startsWith(control.selectedOptions[0]?.text ?? ""));
