@@ -2,12 +2,14 @@
 
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {scenarioFields} from "../lib/inputs/scenario/fields.js";
+import {parseProfileGrowth} from "../lib/inputs/scenario/fleet/profile-growth.js";
 import {listSpareColumns} from "./column-hints.js";
 import type {ColumnToFieldMapping} from "./column-mapping.js";
 import type {FieldIdByColumnHeading} from "./fields.js";
 import type {RawImportedTable} from "./raw-table.js";
 
 const REGION_HEADING = /^(?:site|dc|city|campus|facility|country)(?: ?(?:name|code|id))?$/i;
+const RATE_HEADING = /^(?:(?:annual|yearly)[ _-]?)?growth(?:[ _-]?(?:rate|per[ _-]year))?$/i;
 /** The headings of columns that group clusters, the likeliest first. */
 const GROUP_HEADINGS = [/^group$/i, /^(?:env|environment|stage)$/i, /^(?:tier|purpose|profile|team|business unit)$/i];
 
@@ -40,14 +42,20 @@ export function inferClusterColumns(
   const group = keepsNames ? undefined : (findHolding(scenario.classes) ?? proposed[0]);
 
   // A bare number could be a rate or a target.
-  const growth = columns.find(
-    ({heading, index}) =>
-      isGrouped &&
-      /^growth$/i.test(heading) &&
-      (has("largestWorkers") || source.rows.every(({cells}) => /^(?:|none|to \d.*|.*\d ?%)$/i.test(cells[index] ?? "")))
-  );
+  const holdsOnly = (pattern: RegExp, index: number) =>
+    source.rows.every(({cells}) => pattern.test(cells[index] ?? ""));
+  const expectsRates = proposesColumns || Boolean(scenario.profileGrowth?.length);
+  const growth =
+    columns.find(
+      ({heading, index}) =>
+        isGrouped &&
+        /^growth$/i.test(heading) &&
+        (has("largestWorkers") || holdsOnly(/^(?:|none|to \d.*|.*\d ?%)$/i, index))
+    ) ?? spare.find(({heading, cells}) => expectsRates && RATE_HEADING.test(heading) && cells.every(isRate));
   const found = Object.entries({group, region, growth});
   return Object.fromEntries(
     found.flatMap(([field, column]) => (column && !has(field) ? [[column.heading, field]] : []))
   );
 }
+
+const isRate = (cell: string): boolean => "percent" in (parseProfileGrowth(cell) ?? {});

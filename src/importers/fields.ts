@@ -82,6 +82,7 @@ export const inventoryFieldsByFileKind: Readonly<
     growth: {label: "Growth", type: "text"},
     largestWorkers: {label: "Workers in the largest cluster"},
     role: {label: "Cluster role", type: "filter"},
+    status: {label: "Cluster status", type: "filter"},
     id: {label: "Cluster ID", type: "filter"}
   },
   ownHosts: {

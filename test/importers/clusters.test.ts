@@ -11,6 +11,22 @@ import {
 import {operations} from "../support/library.js";
 
 describe("cluster list import", () => {
+  test("skips decommissioned clusters, and names them", () => {
+    const {value, notes} = parseClusterList(
+      "Name,Nodes,Status\na,5,Live\nold,6,Decommissioned\nc,7,Offline",
+      operations
+    );
+    expect(value.map(({name}) => name).sort()).toEqual(["a", "c"]);
+    expect(notes.join()).toMatch(/"old".*Decommissioned/);
+  });
+
+  test("reads a column of growth rates again if the plan's rows have their own", () => {
+    const scenario = {classes: parseClusterProfiles("games:2:3:5,ci:1:3:5"), profileGrowth: ["games:40%"]};
+    const text = "name,workload,nodes,annual_growth\na,games,8,80%\nb,games,8,80%\nc,ci,8,5%";
+    expect(parseClusterList(text, operations, {scenario}).settings?.profileGrowth).toEqual(["games:80%", "ci:5%"]);
+    expect(parseClusterList(text, operations).settings?.profileGrowth).toBeUndefined();
+  });
+
   test("accepts both form labels and JSON field names as column headers", () => {
     const classes = parseClusterProfiles("edge:1200:1:0:1,standard:18:3:17:2");
     for (const text of [
