@@ -108,6 +108,8 @@ test("rows checked under Servers or cloud follow the plan into the memo, the fil
     for (const tco of tcos) expect(await readText(shown, "#options")).toContain(tco);
   }
   await expectTable(page);
+  const written = {"Decision requested": "Approve B & order", Rationale: "It costs 5% less"};
+  for (const [name, text] of Object.entries(written)) await enter(page, name, text);
 
   for (const command of ["Save to file", "Save as web page"]) {
     const [download] = await Promise.all([page.waitForEvent("download"), chooseFromFileMenu(page, command)]);
@@ -116,7 +118,11 @@ test("rows checked under Servers or cloud follow the plan into the memo, the fil
     const {page: other} = await visit("pages/memo");
     await other.getByLabel("Scenario file").setInputFiles(path);
     await expectTable(other);
-    if (!path.endsWith(".html")) continue;
+    if (!path.endsWith(".html")) {
+      for (const [name, text] of Object.entries(written))
+        expect(await other.getByRole("textbox", {name}).inputValue()).toBe(text);
+      continue;
+    }
 
     await other.goto(pathToFileURL(path).href);
     await other.locator(".bar").waitFor();

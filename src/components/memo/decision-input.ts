@@ -3,10 +3,9 @@
 import {MAX_DECISION_RATIONALE_LENGTH} from "../../lib/analyses/compare/comparison.js";
 import {createButton, el} from "../dom.js";
 import {readQuery} from "../state/address.js";
+import {DECISION_PARAMETER, onMemoTextLoad} from "../state/memo-text.js";
 import {setUrlParameter} from "../state/url-parameters.js";
 import type {DecisionMemoState} from "./follow-memo.js";
-
-const URL_PARAMETER = "d.decision";
 
 export interface DecisionInput {
   readonly element: HTMLElement;
@@ -18,7 +17,7 @@ export interface DecisionInput {
 /** Creates the text box. It follows the plan until the user edits it, and their text is then stored in the URL. */
 export function createDecisionInput(): DecisionInput {
   let suggested = "";
-  let edited = new URLSearchParams(readQuery()).get(URL_PARAMETER) ?? "";
+  let edited = new URLSearchParams(readQuery()).get(DECISION_PARAMETER) ?? "";
 
   const box = el("textarea", {id: "decision", rows: "2", maxlength: String(MAX_DECISION_RATIONALE_LENGTH)});
   const restore = createButton("Restore the suggested text", restoreSuggestion, "text-link");
@@ -35,7 +34,7 @@ export function createDecisionInput(): DecisionInput {
   }
 
   function commit(): void {
-    setUrlParameter(URL_PARAMETER, edited);
+    setUrlParameter(DECISION_PARAMETER, edited);
     box.value = getText();
     update();
   }
@@ -57,6 +56,10 @@ export function createDecisionInput(): DecisionInput {
     update();
   });
   box.addEventListener("change", commit);
+  onMemoTextLoad(DECISION_PARAMETER, (text) => {
+    edited = text;
+    commit();
+  });
 
   return {element, getText, show};
 }

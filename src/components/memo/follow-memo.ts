@@ -6,7 +6,9 @@ import type {SavedOption} from "../../lib/analyses/compare/workbook.js";
 import type {LayoutComparison} from "../../lib/analyses/designs/comparison.js";
 import {buildOverviewPageGrowthForecast, type OverviewPageGrowthForecast} from "../../lib/analyses/queries/overview.js";
 import {recordResult} from "../../lib/analyses/saved/record.js";
+import {formatCount, formatNumber} from "../../lib/common/text/format.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
 import {reportLoadFailure} from "../load-failure.js";
 import {createGeneratorFromScenarioStore} from "../page-scenario.js";
 import {type BackgroundCalculationResult, loadPricesAndComputePlan, onOtherPlan} from "../state/live-plan.js";
@@ -95,7 +97,13 @@ export function selectOption(state: DecisionMemoState, input: ScenarioInput, lab
   const isUnsaved = memo.selected > 0 && listed.every(({column}) => column !== memo.selected);
   const options =
     isUnsaved && listed.length < MAX_OPTIONS ? [...store.options, toOption(state, memo.selected)] : store.options;
-  store.replace({...input, currency: store.value.currency}, `Selected ${label}.`, {options});
+  const [before = 0, after = 0] = [store.value, input].map((plan) => completeScenario(plan, store.catalog).clusters);
+  const message = [
+    `Selected ${label}.`,
+    before !== after && `It has ${formatCount(after, "clusters")} instead of ${formatNumber(before)}.`,
+    store.value.approved && !input.approved && "It is not approved."
+  ];
+  store.replace({...input, currency: store.value.currency}, message.filter(Boolean).join(" "), {options});
 }
 
 /** Resolves after the next paint, so that updated numbers are visible before slow forecasts block the main thread. */

@@ -25,6 +25,7 @@ import {
   dimUntilServerIsChosen,
   type PlanRenderContext
 } from "../state/live-plan.js";
+import {onMemoTextLoad, RATIONALE_PARAMETER} from "../state/memo-text.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {syncInputWithUrl} from "../state/url-parameters.js";
 import {renderExplainableNumber} from "../table.js";
@@ -140,13 +141,17 @@ export function createDecisionRationaleInput(): HTMLElement & {readonly value: s
     maxlength: String(MAX_DECISION_RATIONALE_LENGTH),
     placeholder: "Why did you select this option?"
   };
-  const box = syncInputWithUrl("d.reason", el("textarea", attributes));
+  const box = syncInputWithUrl(RATIONALE_PARAMETER, el("textarea", attributes));
   const printed = el("p", "print-only");
   const update = () => printed.replaceChildren(...(box.value ? [el("b", "", "Rationale: "), box.value] : []));
   box.addEventListener("input", update);
+  onMemoTextLoad(RATIONALE_PARAMETER, (text) => {
+    box.value = text;
+    update();
+  });
   update();
 
-  const note = "Links, printouts and memo downloads include your text. Scenario files do not.";
+  const note = "Links, scenario files, printouts and memo downloads include your text.";
   const form = el("div", "screen-only", el("label", {for: box.id}, "Rationale"), box, el("p", "footnote", note));
   const root = el("div", "rationale", form, printed);
   return Object.defineProperty(root, "value", {get: () => box.value}) as typeof root & {readonly value: string};

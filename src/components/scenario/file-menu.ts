@@ -24,6 +24,7 @@ import {isListFile, openFleetTable} from "../fleet/open.js";
 import {printCompletePage} from "../print.js";
 import {readBrowserStorage} from "../state/browser-storage.js";
 import {openOtherPlan} from "../state/live-plan.js";
+import {formatMemoText} from "../state/memo-text.js";
 import {recordWorkbook} from "../state/results.js";
 import {readSiteComparison, readSitePlan} from "../state/site-plan.js";
 import {readSavedPriceBook, savePriceBook} from "../state/storage.js";
@@ -115,7 +116,7 @@ async function saveFile(store: ScenarioStore): Promise<void> {
   const name = formatDownloadFileName("scenario", completeScenario(value, catalog), "json");
   const {input, comparison} = await recordWorkbook(store, "file");
   // A saved web page has no memo, so it passes on the options that it was saved with.
-  const compared = readSiteComparison() || comparison;
+  const compared = [readSiteComparison() || comparison, formatMemoText()].filter(Boolean).join("&");
   downloadFile(name, formatScenarioFile(pickChosenFields(input, catalog), findResult(input, catalog), compared));
   store.notify(`Saved as ${name}.`);
 }

@@ -12,6 +12,7 @@ import type {UnsealedResult} from "../../lib/inputs/scenario/saved-result.js";
 import {resolveFleetSize} from "../../lib/model/plan/prepare.js";
 import {readQuery} from "../state/address.js";
 import {loadPricesAndComputePlan} from "../state/live-plan.js";
+import {loadMemoText} from "../state/memo-text.js";
 import {openPlan} from "../state/open-plan.js";
 import {rememberResult} from "../state/results.js";
 import type {ScenarioStore} from "../state/store.js";
@@ -69,6 +70,7 @@ export async function loadPlan(
   if (other?.result) rememberResult(store.baseline, other.result);
   if (result) rememberResult(store.value, result);
   writeWorkbookToUrl(store);
+  loadMemoText(parsed.comparison ?? "");
   if (result) reportChanges(store, result, show);
   return problems;
 }
