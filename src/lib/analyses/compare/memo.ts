@@ -37,7 +37,8 @@ import {
   findBreakEvenPrice,
   formatBeforeLicenses,
   formatBreakEvenPrice,
-  lacksHypervisorPrice
+  lacksHypervisorPrice,
+  needsHypervisor
 } from "../designs/break-even.js";
 import {explainWhyLayoutIsRuledOut} from "../designs/candidates/layouts.js";
 import type {LayoutComparison} from "../designs/comparison.js";
@@ -354,6 +355,12 @@ function describeMissingLicenses(...options: AnalyzedCandidatePlan[]): string {
   return unlicensed ? formatBeforeLicenses(unlicensed.plan.scenario) : "";
 }
 
+/** Returns the option that pays for a hypervisor, if the other needs one and has no price for it. */
+function findOnlyLicensed(...options: AnalyzedCandidatePlan[]): AnalyzedCandidatePlan | undefined {
+  if (!options.some(({forecast}) => lacksHypervisorPrice(forecast))) return undefined;
+  return options.find(({forecast}) => needsHypervisor(forecast) && !lacksHypervisorPrice(forecast));
+}
+
 /** Names the license price that reverses the order of two options that run on different hardware, or returns "". */
 function describeBreakEven(
   other: AnalyzedCandidatePlan,
@@ -361,6 +368,8 @@ function describeBreakEven(
   currency: Currency,
   catalog: Catalog
 ): string {
+  if (findOnlyLicensed(other, chosen)) return "";
+
   const [cheaper, costlier] = convertTco(other, USD) < convertTco(chosen, USD) ? [other, chosen] : [chosen, other];
   const isSameHardware = hostingSettings.every((key) =>
     isSameData(other.bomPlan.inputs[key], chosen.bomPlan.inputs[key])
@@ -442,12 +451,15 @@ function compareAlternative(
 
   const regionShare = (option: AnalyzedCandidatePlan) => formatPercent(option.regionBlastRadius);
   const [costlier, cheaper] = change < 0 ? [chosen, other] : [other, chosen];
+  const licensed = findOnlyLicensed(chosen, other);
   const gained = costlier.managedAfter.filter((scope) => !cheaper.managedAfter.includes(scope));
   return formatMessage(catalog, `memo-against/${change < 0 ? "less" : "more"}`, {
     option: other.letter.toUpperCase(),
     amount: change !== 0 && formatCurrencyAmount(Math.abs(change), currency),
     label: getTcoLabel(chosen),
-    licenses: describeMissingLicenses(chosen, other),
+    licenses: licensed
+      ? `(only option ${licensed.letter.toUpperCase()} includes hypervisor licenses)`
+      : describeMissingLicenses(chosen, other),
     affected: regionShare(other) !== regionShare(chosen) && regionShare(other),
     selectedAffected: regionShare(chosen),
     addsFailover: Boolean(cheaper.redundancyGap) && !costlier.redundancyGap,

@@ -22,13 +22,16 @@ const PRICE_TOLERANCE = 0.001;
 /** Monthly costs are rounded to cents, so two TCOs within this many USD are equal. */
 const TCO_TOLERANCE = 0.5;
 
-/** Returns whether a plan runs VMs on hosts whose hypervisor has no price. A chargeback price includes the license. */
-export function lacksHypervisorPrice({plan: {cost, scenario}, catalog}: GrowthForecast): boolean {
+/** Returns whether a plan runs VMs on hosts that it must license. A chargeback price includes the license. */
+export function needsHypervisor({plan: {cost, scenario}}: GrowthForecast): boolean {
   const hasHosts = cost?.lines.some(
     (line) => line.kind === "server" || (line.kind === "hosts" && !isChargebackLine(line))
   );
-  return Boolean(hasHosts) && !usesBareMetalNodes(scenario) && !hasHypervisorLicensePrice(scenario, catalog.prices);
+  return Boolean(hasHosts) && !usesBareMetalNodes(scenario);
 }
+
+export const lacksHypervisorPrice = (forecast: GrowthForecast): boolean =>
+  needsHypervisor(forecast) && !hasHypervisorLicensePrice(forecast.plan.scenario, forecast.catalog.prices);
 
 /**
  * Returns the annual license price per core, in USD, at which `cheaper` costs as much as `other`, or `undefined` if it

@@ -58,6 +58,12 @@ describe("a memo that compares servers with a cloud", () => {
     expect(summarize(cloud, servers)).toContain(`lower before licenses. Against option B, ${breakEven}`);
   });
 
+  test("gives no break-even price against servers whose license has a price", () => {
+    const summary = summarize({...servers, server: ["32x512:7.68TB@16000"], prices: {[LICENSE]: 50}}, servers);
+    expect(summary).toContain("lower (only option A includes hypervisor licenses).");
+    expect(summary).not.toContain("break-even");
+  });
+
   test("mentions no license once it has a price", () => {
     expect(summarize({...servers, prices: {[LICENSE]: 50}}, cloud)).not.toContain("license");
   });
