@@ -7,6 +7,7 @@ import {formatMessage} from "../../inputs/catalog/messages.js";
 import {type BomTierId, getBomTierContainingRole} from "../../inputs/tiers/registry.js";
 import {getSizingMethodTraits} from "../../model/base/basis-traits.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
+import {carriesMetrics} from "../../model/cost/traffic.js";
 import {estimateSeriesRangePerWorkloadCluster} from "../../model/demand/workload-series.js";
 import {listEstimatedCostLines} from "../../notices/cost-notices.js";
 import {listNotices, listWarnings} from "../../notices/plan-notices.js";
@@ -63,7 +64,11 @@ function assessEstimates({plan: planned, catalog}: GrowthForecast): Assumption[]
   const hasNotice = (wanted: string) => listNotices(planned).some(({code}) => code === wanted);
   const hardware = cost.lines.filter(({role}) => role);
   const metrics = hasNotice("series-not-measured")
-    ? hardware.filter(({role}) => role && metricsTiers.includes(getBomTierContainingRole(role).id))
+    ? cost.lines.filter((line) =>
+        line.role
+          ? metricsTiers.includes(getBomTierContainingRole(line.role).id)
+          : line.kind === "metrics" || (line.kind === "transfer" && carriesMetrics(line))
+      )
     : [];
 
   const isFromGuide = getSizingMethodTraits(scenario).usesScaleTiers;
