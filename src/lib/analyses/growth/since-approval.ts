@@ -58,9 +58,10 @@ export const describeChangeSinceApproval = memoize((forecast: GrowthForecast): s
 
 /** Names the regions that are off their forecast by more than rounding, as in "128 clusters in Warsaw instead of 70". */
 function describeRegionChanges(scenario: Scenario, month: number): string {
-  if (scenario.regions.length < 2) return "";
+  const regions = compareRegions(scenario, month);
+  if (regions.length < 2) return "";
   return formatList(
-    compareRegions(scenario, month)
+    regions
       .filter(({clusters, expected}) => Math.abs(clusters - expected) > 1)
       .map(
         ({name, clusters, expected}) =>
@@ -101,7 +102,11 @@ function describeTcoChange(
   const total = `The ${label} to ${formatForecastDate(money.until)} is ${format(money.tco)}`;
   if (expected === undefined || expected === scenario.clusters) return `${total}.`;
 
-  const onForecast = getTcoForecaster(catalog)(scaleAsApproved(scenario, expected), today);
+  // The expected fleet cannot be priced if one of its regions is gone.
+  const expectedFleet = scaleAsApproved(scenario, expected);
+  if (expectedFleet.clusters !== expected) return `${total}.`;
+
+  const onForecast = getTcoForecaster(catalog)(expectedFleet, today);
   const change = compare(onForecast ?? money.tco);
   return `${total}, which is ${change ? `${change} than` : "the same as"} with ${formatCount(expected, "clusters")}.`;
 }

@@ -70,9 +70,10 @@ export interface RegionProgress {
 export function compareRegions(scenario: Scenario, month: number): RegionProgress[] {
   const {regions: approved} = scenario.approved ?? {};
   if (!approved || !scenario.classes.length) return [];
-  return scenario.regions.map(({name}) => ({
+  const current = scenario.regions.map(({name}) => name);
+  return [...new Set([...current, ...approved.map(({name}) => name)])].map((name) => ({
     name,
-    clusters: countClustersIn({name}, scenario),
+    clusters: current.includes(name) ? countClustersIn({name}, scenario) : 0,
     expected: approved.find((region) => region.name === name)?.clusters[month] ?? 0
   }));
 }

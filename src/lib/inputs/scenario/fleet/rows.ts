@@ -109,11 +109,18 @@ export function resizeRows<Row extends FleetRow>(
   return rows.flatMap((row) => (isSelected(row) ? (resized.get(getProfileKey(row)) ?? []) : row));
 }
 
-/** Resizes one region of rows that all name theirs. A region without rows gets the mix of the whole fleet. */
+/**
+ * Resizes one region of rows that all name theirs. A region without rows gets the mix of the whole fleet, and the growth
+ * rates on which the other regions agree.
+ */
 export function resizeRegion<Row extends FleetRow>(rows: readonly Row[], region: string, size: TargetSize): Row[] {
   const isLocal = (row: Row) => row.region === region;
   const isNew = size.clusters && !rows.some(isLocal);
-  const added = isNew ? mergeRows(rows.map((row) => ({...row, region, growth: undefined}))) : [];
+  const findRate = ({name}: Row) => {
+    const growth = sumGrowth(rows.filter((row) => row.name === name));
+    return growth && "percent" in growth ? growth : undefined;
+  };
+  const added = isNew ? mergeRows(rows.map((row) => ({...row, region, growth: findRate(row)}))) : [];
   return resizeRows([...rows, ...added], isLocal, size);
 }
 
