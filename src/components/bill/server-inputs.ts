@@ -103,10 +103,14 @@ function createPartSelect(part: keyof ServerSize, purchase: HardwarePurchase, sc
   );
 
   // A name and a quote belong to one configuration.
+  const notes = [
+    scenario.regions.length > 1 && "All regions buy the same server.",
+    chosen.usd !== undefined && "Your quote was for the previous server, so the price is an estimate again."
+  ];
   select.onchange = () =>
     applySpec(
       {...chosen, name: undefined, usd: undefined, [part]: Number(select.value) || undefined},
-      chosen.usd === undefined ? "" : "Your quote was for the previous server, so the price is an estimate again."
+      notes.filter(Boolean).join(" ")
     );
   return select;
 }

@@ -11,7 +11,7 @@ import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatTcoLabel, getHostingTermMonths, sumOneTimeCosts} from "../../lib/model/cost/cost.js";
 import {getPurchasedServerCount} from "../../lib/model/plan/hardware.js";
 import {describeMonthlyCharges} from "../../lib/notices/headline.js";
-import {P90_NOTE} from "../../lib/notices/key-figures.js";
+import {describeHosts, P90_NOTE} from "../../lib/notices/key-figures.js";
 import {awaitsUpfront, needsForecastForUpfront} from "../bom-table.js";
 import {renderMoneyDeltaFromBaseline} from "../delta.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
@@ -84,7 +84,7 @@ function describeUpfront({plan: {cost, provisioned, scenario}}: PlanRenderContex
     isCloud && cost && cost.upfront.plan > oneTime ? "prepaid commitments" : "",
     oneTime ? "one-time costs" : ""
   ];
-  return upperFirst(formatList(items.filter(Boolean))) || (isCloud ? "No prepayment" : "Runs on existing hosts");
+  return upperFirst(formatList(items.filter(Boolean))) || (isCloud ? "No prepayment" : describeHosts(scenario));
 }
 
 function describeAmortized(

@@ -1,6 +1,7 @@
 // Reports whether a plan's VMs fit on the hosts that the user listed, and how many more they need.
 
-import {greatest, sum} from "d3-array";
+import {greatest, sort, sum} from "d3-array";
+import {formatList} from "../common/text/format.js";
 import {formatMessage, formatVariant} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {listHostTypes} from "../inputs/scenario/field-kinds.js";
@@ -12,7 +13,7 @@ import {
   type HostUtilization,
   measureHosts
 } from "../model/evaluation/host-usage.js";
-import {listInstalledHosts} from "../model/plan/existing-design.js";
+import {countApprovedHosts, listInstalledHosts} from "../model/plan/existing-design.js";
 import type {Plan} from "../model/plan/values.js";
 import {describeLoadMargin} from "./other-load.js";
 
@@ -44,7 +45,7 @@ export interface ExistingHostCapacityCheck {
   readonly needed: number;
   /** The number of hosts to add, summed over all regions. */
   readonly more: number;
-  /** The name of the resource that falls short, such as "memory", or "" if the VMs fit with one host down. */
+  /** The resources that fall short, such as "CPU and memory", or "" if the VMs fit with one host down. */
   readonly lack: string;
   /**
    * Whether the hosts in every region also have disk space for object storage. If the scenario gives no disk size, the
@@ -82,7 +83,8 @@ function summarizeRegion(listed: ListedHosts, design: Design, catalog: Catalog):
   const find = (name: HostUtilization["resource"]) => others.find(({resource}) => resource === name);
 
   const exceeded = others.filter(({isExceeded}) => isExceeded);
-  const shortage = exceeded.find(({resource}) => resource === "hosts") ?? greatest(exceeded, computeHostUtilization);
+  const quorum = exceeded.find(({resource}) => resource === "hosts");
+  const lacking = quorum ? [quorum] : sort(exceeded, (usage) => -computeHostUtilization(usage));
   const hasOnlyTotals = Object.keys(free).length > 0;
   const count = hasOnlyTotals ? (free.hosts ?? 0) : sum(sizes, ({hosts}) => hosts);
   const more = sum(design.hosts, (hosts) => (hosts.region === region && hosts.kind === "listed" ? hosts.added : 0));
@@ -95,8 +97,8 @@ function summarizeRegion(listed: ListedHosts, design: Design, catalog: Catalog):
     hosts: count,
     hostsInAll: count,
     uses: others.map(({resource, used, capacity}) => ({of: resource as HostResourceUsage["of"], used, capacity})),
-    fits: !shortage || (!hasOnlyTotals && canPlaceVms(load, listed)),
-    fitsWithOneLost: !shortage,
+    fits: !lacking.length || (!hasOnlyTotals && canPlaceVms(load, listed)),
+    fitsWithOneLost: !lacking.length,
     needed: count + more,
     free: {
       vcpu: getCapacity("vcpu"),
@@ -104,7 +106,7 @@ function summarizeRegion(listed: ListedHosts, design: Design, catalog: Catalog):
       storageGB: find("storageGB")?.capacity ?? null
     },
     more,
-    lack: shortage ? formatVariant(catalog, "own-hosts", shortage.resource, {members: shortage.used}) : "",
+    lack: formatList(lacking.map(({resource, used}) => formatVariant(catalog, "own-hosts", resource, {members: used}))),
     objectsFit: !load.objectTB || load.isObjectStorageExternal || objectsWithAdded?.isExceeded === false,
     usd: sizes[0].usd
   };
@@ -116,8 +118,13 @@ export function describeExistingHostCapacityCheck(
   plan: Plan,
   catalog: Catalog
 ): string {
-  const {hosts, hostsInAll, fits, fitsWithOneLost, more, lack, objectsFit, free, usd} = fit;
-  const verdict = fitsWithOneLost ? "safe" : fits ? "full" : "short";
+  const {hosts, hostsInAll, fits, fitsWithOneLost, lack, objectsFit, free, usd} = fit;
+  const approved = countApprovedHosts(plan.scenario);
+  const missing = sum(plan.design.hosts, (each) =>
+    each.kind === "listed" ? Math.max(0, each.added - countApprovedHosts(plan.scenario, each.region)) : 0
+  );
+  const more = approved ? missing : fit.more;
+  const verdict = fitsWithOneLost ? "safe" : approved && !more ? "approved" : fits ? "full" : "short";
   const inAll = hostsInAll > hosts && hostsInAll;
   const region = listHostTypes(plan.scenario.ownHosts).some((type) => type.region) && fit.region;
   const isUniform = Boolean(inAll) && !region;
@@ -128,6 +135,7 @@ export function describeExistingHostCapacityCheck(
     isUniform,
     isDiskUnknown: free.storageGB === null,
     lack,
+    approved,
     more,
     usd: more * usd
   });

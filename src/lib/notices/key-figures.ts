@@ -5,6 +5,7 @@ import {formatCount} from "../common/text/format.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {getHostingPriceBookId} from "../inputs/scenario/region-providers.js";
 import {estimateWorkloadControlPlaneFees} from "../model/cost/workload-fees.js";
+import {countApprovedHosts} from "../model/plan/existing-design.js";
 import {getPurchasedServerCount} from "../model/plan/hardware.js";
 import type {Plan} from "../model/plan/values.js";
 import {describeMonthlyCharges} from "./headline.js";
@@ -40,11 +41,15 @@ export function describePlacement({management: {clusters, regions, canary}, scen
     .join(", ");
 }
 
+/** Says why a plan on premises has no upfront cost. */
+export const describeHosts = (scenario: Plan["scenario"]): string =>
+  countApprovedHosts(scenario) ? "Runs on existing and approved hosts" : "Runs on existing hosts";
+
 export function describeUpfront({cost, scenario, provisioned}: Plan, added: string | undefined): string {
   const servers = getPurchasedServerCount(provisioned)?.plan;
   if (servers) return formatCount(servers, "new servers") + (added ? `, plus ${added.toLowerCase()}` : "");
   if (added) return added;
   if (getHostingPriceBookId(scenario) === "onprem")
-    return cost?.upfront.plan ? "One-time costs" : "Runs on existing hosts";
+    return cost?.upfront.plan ? "One-time costs" : describeHosts(scenario);
   return cost?.upfront.plan ? "Prepayments and one-time costs" : "No prepayment";
 }

@@ -60,6 +60,7 @@ export function judgeBaselineOrder(
   catalog: Catalog,
   today: string
 ): OrderVerdict {
+  const own = forecastGrowth(whatIf, catalog, today);
   const forecast = forecastGrowth({...whatIf, ...changes}, catalog, today);
   const {current, months, stock} = forecast;
   if (buildUnusedHardwareNotices(current, catalog).length) {
@@ -68,16 +69,31 @@ export function judgeBaselineOrder(
     return {cover: `This plan does not use ${share}the baseline's ${hardware}.`, next: ""};
   }
 
-  // A quota is raised without an order.
-  const shortage = getRunway(forecast).shortages.find(({kind}) => kind !== "quota" && kind !== "account");
+  const shortage = findShortage(forecast);
   const end = (months.at(-1) as GrowthForecastMonth).fleet.date;
   const span = shortage ? `until ${formatForecastDate(shortage.date)}` : `through ${formatForecastDate(end)}`;
   const [cover, fail] = /^1 \w+$/.test(hardware) ? ["covers", "does not cover"] : ["cover", "do not cover"];
   const isShort = stock.isShort || shortage?.month === 0;
+  const condition = !isShort && dependsOnVmSizes(forecast, own) ? " if you keep its VM sizes" : "";
   return {
-    cover: `The baseline's ${hardware} ${isShort ? `${fail} this plan` : `${cover} this fleet ${span}`}.`,
+    cover: `The baseline's ${hardware} ${isShort ? `${fail} this plan` : `${cover} this fleet ${span}`}${condition}.`,
     next: describeMove(nextOrder, formatDeadline(findNextOrder(forecast)))
   };
+}
+
+/** A quota is raised without an order. */
+const findShortage = (forecast: GrowthForecast) =>
+  getRunway(forecast).shortages.find(({kind}) => kind !== "quota" && kind !== "account");
+
+/** Returns whether a what-if buys the baseline's servers, but its own VMs fill them in another month. */
+function dependsOnVmSizes(approved: GrowthForecast, own: GrowthForecast): boolean {
+  const [held, bought] = [approved.stock.hosts, own.plan.design.hosts].map((all) =>
+    all
+      .flatMap((hosts) => (hosts.kind === "servers" ? JSON.stringify([hosts.region, hosts.model, hosts.count]) : []))
+      .sort()
+      .join()
+  );
+  return Boolean(held) && held === bought && findShortage(approved)?.month !== findShortage(own)?.month;
 }
 
 function describeMove(before: string, after: string): string {

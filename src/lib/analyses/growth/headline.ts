@@ -15,7 +15,7 @@ import {MAX_WORKLOAD_CLUSTERS} from "../../model/fleet/capacity-search.js";
 import {type GrowthForecastInputs, projectFleetAtMonth} from "../../model/fleet/projection.js";
 import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
 import {getCapacity} from "../../model/plan/capacity.js";
-import {hasOwnedPools} from "../../model/plan/existing-design.js";
+import {countApprovedHosts, hasOwnedPools} from "../../model/plan/existing-design.js";
 import {getPlanHardwareTotals} from "../../model/plan/hardware.js";
 import type {Plan} from "../../model/plan/plan.js";
 import type {ResourceKind} from "../../model/plan/resource-uses.js";
@@ -64,6 +64,7 @@ export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadlin
     own: hasOwnedPools(plan) ? sum(listExistingNodeGroups(plan.scenario), ({nodes}) => nodes) : 0,
     service: plan.scenario.managedControlPlane && findProviderMetadata(plan.scenario.priceBook)?.managedService,
     book: priceBookLabels[plan.scenario.priceBook],
+    approved: countApprovedHosts(plan.scenario),
     isDiskUnknown: checkExistingHostCapacity(plan, catalog)?.free.storageGB === null,
     isShort: getRunway(forecast)
       .listThrough(0)

@@ -54,6 +54,13 @@ export function listInstalledHosts({scenario, design}: Plan): ListedHosts[] {
     : [];
 }
 
+/** Counts the hosts that an approved order adds to the listed ones, in one region or in all. */
+export function countApprovedHosts(scenario: Scenario, region?: string): number {
+  const regions = region ? [region] : scenario.regions.map(({name}) => name);
+  const hosts = (hasExistingHostInventory(scenario) && getOwnedHardware(scenario)?.hosts) || [];
+  return sum(hosts, (each) => (each.kind === "listed" && regions.includes(each.region) ? each.count : 0));
+}
+
 /** Returns the hosts that exist before anything is ordered, with the servers and reservations that the user has. */
 export const listOwnedHosts = memoize((planned: Plan): RegionHosts[] => {
   const {scenario, design} = planned;

@@ -1,0 +1,108 @@
+// Checks the statements that users meet on the way from their own cluster list to an approved plan.
+
+import {sum} from "d3-array";
+import {describe, expect, test} from "vitest";
+import {rankAssumptions} from "../../src/lib/analyses/decision/assumptions.js";
+import {approvePlan} from "../../src/lib/analyses/growth/approve.js";
+import {buildForecastHeadline, describeCapacity} from "../../src/lib/analyses/growth/headline.js";
+import {describeChangeSinceApproval} from "../../src/lib/analyses/growth/since-approval.js";
+import {describeTcoParts} from "../../src/lib/analyses/growth/tco-caption.js";
+import {USD} from "../../src/lib/common/text/currency.js";
+import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
+import {resizeRegion, toRows} from "../../src/lib/inputs/scenario/fleet/rows.js";
+import {planScenario} from "../sizing-properties/fleets.js";
+import {fleetOf} from "../support/fleet-tables.js";
+import {openPlan} from "./user.js";
+
+const TODAY = "2027-01-02";
+const common: ScenarioInput = {basis: "demand", platform: "flux", centraliseMetrics: true, sizedFor: "first-order"};
+
+describe("a fleet that outgrows its hosts", () => {
+  const graz = ["station:200:1:2@Graz", "dc:10:3:45@Graz"];
+  const input: ScenarioInput = {
+    ...common,
+    ...fleetOf(...graz, "station:400:1:2@Wien", "dc:15:3:70@Wien"),
+    provider: "openstack",
+    growthPercent: 8,
+    ownHosts: {hosts: 4, cores: 32, memoryGiB: 256, diskTB: 4, usedPercent: 60}
+  };
+  const proposed = openPlan(input, TODAY);
+  const approve = () => proposed.change(approvePlan(proposed.forecast()));
+
+  test("names every resource that is short", () => {
+    expect(describeCapacity(proposed.forecast())).toContain("not enough disk space, CPU and memory. Add 2 hosts");
+  });
+
+  test("does not ask for the hosts again once they are approved", () => {
+    const forecast = approve().forecast();
+    const price = Math.round(Number(proposed.forecast().money?.atStart)).toLocaleString("en-US");
+    expect(describeCapacity(forecast)).toContain("fit on your hosts and the 2 that you approved");
+    expect(buildForecastHeadline(forecast).heading).toContain("existing hosts and the 2 that you approved");
+    expect(forecast.money && describeTcoParts(forecast.money, USD)).toContain(`$${price}\u00a0earlier purchases`);
+    expect(describeCapacity(approve().resize(3_000).forecast())).toMatch(
+      /Add \d+ hosts? .* to the 2 that you approved/
+    );
+  });
+
+  test("names a region that is gone, and compares no TCO with a fleet that had it", () => {
+    const later = openPlan({...approve().input, ...fleetOf(...graz)}, "2027-02-02");
+    const text = describeChangeSinceApproval(later.forecast());
+    expect(text).toContain("0 clusters in Wien instead of");
+    expect(text).not.toContain("which is");
+  });
+
+  test("gives a new region the growth rates on which the others agree", () => {
+    const rows = toRows({...input, profileGrowth: ["dc:none", "station@Graz:5%"]});
+    const added = resizeRegion(rows, "Linz", {clusters: 100}).filter(({region}) => region === "Linz");
+    expect(added.map(({clusters, growth}) => [clusters, growth])).toEqual([
+      [96, undefined],
+      [4, {percent: 0}]
+    ]);
+  });
+});
+
+test("the baseline's order says if it lasts longer only with its own VMs", async () => {
+  const open = (workers: number) =>
+    openPlan(
+      {
+        ...common,
+        ...fleetOf(
+          "Clinical:42:3:8@Leeds,Research:22:3:18.681818@Leeds,Test:20:1:2.954545@Leeds",
+          `Clinical:30:3:${workers}@Cardiff,Research:12:3:18.25@Cardiff,Test:14:1:2.928571@Cardiff`
+        ),
+        growthPercent: 15,
+        survive: "region",
+        layout: "regional",
+        provider: "vsphere",
+        hosts: "new",
+        server: ["16x128:1.92TB@14375"]
+      },
+      TODAY
+    );
+  const order = await open(7.8).ask("baselineOrder");
+  expect(open(16).forecast().money?.later).toBeGreaterThan(0);
+  expect((await open(16).ask("orderVerdict", order)).cover).toMatch(
+    /through February 2030 if you keep its VM sizes\.$/
+  );
+  expect((await open(7.8).ask("orderVerdict", order)).cover).toMatch(/through February 2030\.$/);
+});
+
+test.each(["flux", "argo-cd", "cluster-api"] as const)("adding %s workers never enlarges them", (platform) => {
+  for (const clusters of [150, 400, 900]) {
+    const input: ScenarioInput = {platform, provider: "vsphere", clusters, machines: 8 * clusters};
+    const automatic = planScenario(input).bill.find(({role}) => role === "platform");
+    const {bill, evaluation} = planScenario({...input, pools: [`platform=${Number(automatic?.nodes.plan) + 1}`]});
+    const chosen = bill.find(({role}) => role === "platform");
+    for (const key of ["vcpu", "memoryGiB"] as const)
+      expect(chosen?.[key].plan).toBeLessThanOrEqual(Number(automatic?.[key].plan));
+    expect(evaluation.violations.pools).toEqual([]);
+  }
+});
+
+test("the cost that depends on the metrics volume includes remote write", () => {
+  const forecast = openPlan({...common, clusters: 260, machines: 8_320, provider: "aws"}, TODAY).forecast();
+  const written = sum(forecast.plan.cost?.lines ?? [], ({id, month}) => (id.includes("-write") ? month.plan : 0));
+  const {text = ""} = rankAssumptions(forecast).find(({id}) => id === "metrics") ?? {};
+  expect(written).toBeGreaterThan(2_000);
+  expect(Number(/\$([\d,]+)/.exec(text)?.[1]?.replace(",", ""))).toBeGreaterThan(written);
+});
