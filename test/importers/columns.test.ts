@@ -143,7 +143,7 @@ describe("several names in one cell", () => {
 describe("host memory", () => {
   test("that is 95% used needs two more hosts", async () => {
     const {printPlan} = await run("existing-hosts", "hosts-free-ram.md", "--format", "table");
-    expect(await printPlan()).toContain("not enough memory. Add 2 hosts");
+    expect(await printPlan()).toContain("not enough memory and CPU. Add 2 hosts");
   });
 
   test("takes its peak usage from the second sheet of a Live Optics workbook", async () => {
