@@ -11,7 +11,7 @@ const parts = (...args: string[]) =>
 describe("headroom sweep", () => {
   test("produces identical output in parallel and in single-core shards", {timeout: 240_000}, () => {
     // Rows with more clusters than machines cannot be planned.
-    const grid = ["--clusters", "1..2100", "--machines", "50,600"];
+    const grid = ["--clusters", "1..2100", "--machines", "50, 600"];
     const whole = headroom("sweep", ...grid);
     expect([whole.status, whole.stderr]).toEqual([
       0,

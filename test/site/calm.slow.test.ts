@@ -5,7 +5,7 @@ import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
 import {sitePages} from "../../src/navigation/pages.js";
 import {desktopViewport, phoneViewport, resize, visit} from "./browser.js";
-import {waitForCurrentResults, waitForPaint} from "./rendering.js";
+import {scrollIntoView, waitForCurrentResults, waitForPaint} from "./rendering.js";
 
 const laptopViewport = {width: 1280, height: 720};
 const queries = {
@@ -69,7 +69,7 @@ describe("the bank", () => {
 
     await page.locator(".slider-head input").first().fill("820");
     await page.keyboard.press("Enter");
-    await page.locator("#bill").scrollIntoViewIfNeeded();
+    await scrollIntoView(page.locator("#bill"));
     await page.locator(".bom tfoot .delta > span").first().waitFor();
     expect(await page.locator(".bom").evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
   });

@@ -8,7 +8,7 @@ import {formatAddress} from "../../src/lib/inputs/scenario/address.js";
 import {commandOutput} from "../support/cli-files.js";
 import {downloadText, exportBom, readText, visit} from "./browser.js";
 import {TODAY} from "./clock.js";
-import {waitForCurrentResults} from "./rendering.js";
+import {scrollIntoView, waitForCurrentResults} from "./rendering.js";
 
 const telco =
   "clusters=640&machines=9000&to=1100&by=2028-12&regions=Frankfurt:0.7,Madrid:0.3&layout=hierarchical&basis=demand&etcdNodes=own&objectRetentionDays=396&centraliseMetrics=true";
@@ -98,7 +98,7 @@ describe("a download right after a change", () => {
     ["", "Download SVG: architecture"]
   ])("on %j has the new plan in %s", async (path, name) => {
     const {page} = await visit(`${path}?${query}`);
-    await page.getByRole("button", {name}).first().scrollIntoViewIfNeeded();
+    await scrollIntoView(page.getByRole("button", {name}).first());
     await waitForCurrentResults(page);
     const before = await downloadText(page, name);
 

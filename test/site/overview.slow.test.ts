@@ -8,7 +8,7 @@ import {formatSnapshot, lines} from "../support/cluster-snapshot.js";
 import {downloadText, openDrawer, phoneViewport, readHeadline, resize, visit} from "./browser.js";
 import {findClippedElements} from "./clipped-elements.js";
 import {TODAY} from "./clock.js";
-import {revealSection, waitForCurrentResults} from "./rendering.js";
+import {revealSection, scrollIntoView, waitForCurrentResults} from "./rendering.js";
 import {expectRoundedSum} from "./rounding.js";
 
 const amount = (text: string | null) => Number(text?.replace(/[^\d.]/g, ""));
@@ -187,7 +187,7 @@ describe("the Overview page", () => {
     expect(await textOf(page, `.bom ${total}`)).toBe(await textOf(page, `.key-figures ${total}`));
     await expect.poll(() => page.locator("#bill [aria-busy=true]").count()).toBe(0);
 
-    await page.locator(".bom").scrollIntoViewIfNeeded();
+    await scrollIntoView(page.locator(".bom"));
     await waitForCurrentResults(page);
     expect(await dragAndCompareTotals()).toBe(true);
     expect(problems).toEqual([]);

@@ -1,6 +1,6 @@
 import {expect, test} from "vitest";
 import {enter, visit} from "./browser.js";
-import {waitUntilStable} from "./rendering.js";
+import {scrollIntoView, waitUntilStable} from "./rendering.js";
 
 const slow = {timeout: 60_000};
 
@@ -10,7 +10,7 @@ test("sizing for the P90 leaves no pool whose P90 exceeds its nodes", async () =
   );
   const button = page.getByRole("button", {name: /^Size for the P90 \(\+\$/});
   const overflowing = page.locator('.pool-bar .p90[style*="width: 100"]');
-  await page.locator(".pool-table").scrollIntoViewIfNeeded();
+  await scrollIntoView(page.locator(".pool-table"));
   await button.waitFor(slow);
   expect(await overflowing.count()).toBeGreaterThan(0);
 

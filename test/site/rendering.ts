@@ -1,7 +1,7 @@
 // Waits for a page to finish computing and painting.
 
-import type {Page} from "playwright-core";
-import {expect} from "vitest";
+import type {Locator, Page} from "playwright-core";
+import {expect, vi} from "vitest";
 
 /** This interval exceeds the debounce delay between an input and updates to the URL, charts and simulations. */
 const POLL_INTERVAL_MS = 600;
@@ -50,6 +50,11 @@ export function waitForPaint(page: Page): Promise<void> {
   return page.evaluate(
     () => new Promise<void>((painted) => requestAnimationFrame(() => requestAnimationFrame(() => painted())))
   );
+}
+
+/** Scrolls to an element, and tries again if a new result replaces it meanwhile. */
+export async function scrollIntoView(element: Locator): Promise<void> {
+  await vi.waitFor(() => element.scrollIntoViewIfNeeded(), {timeout: 60_000});
 }
 
 /** Scrolls to a section that is calculated only while it is in view, and waits until it is current. */
