@@ -372,6 +372,22 @@ export const counterexamples: Readonly<Record<string, () => AgreementCase>> = {
       "2027-08-30",
       48
     ),
+  // The bare-metal workers outgrow their approved size long before their servers or the cloud's instances are full.
+  capacity: () =>
+    createCase(
+      {
+        clusters: 218,
+        machines: 1_308,
+        growthPercent: 45,
+        provider: "metal3",
+        bareMetal: true,
+        regions: evenly("dc1", "eu-central-1"),
+        regionProviders: ["eu-central-1:aws"],
+        basis: "demand",
+        sizedFor: "first-order"
+      },
+      "2027-08-30"
+    ),
   // Each management cluster is within the tested number of Machines until it takes over from the other.
   failoverVerdict: () =>
     createCase(

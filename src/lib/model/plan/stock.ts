@@ -2,6 +2,7 @@
 
 import {isSameData} from "../../common/engine/memoize-by-value.js";
 import {getOwnedHardware} from "../../inputs/scenario/approval.js";
+import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
 import {findChosenServerCount} from "../../inputs/scenario/server-spec.js";
 import {getNodeOrInstanceCount} from "../base/bill.js";
 import {countOwnedServers} from "../cost/owned-servers.js";
@@ -66,6 +67,14 @@ const listPools = (design: Design) => [
   ...design.globalTier.filter(({objectTB}) => !objectTB)
 ];
 
+/** Lists the pools that run on premises. */
+function listHostedPools(design: Design): NodePool[] {
+  return design.hosted.flatMap(({region, vms}) => [
+    ...listClusters(design).flatMap((cluster) => (cluster.region === region ? cluster.pools : [])),
+    ...design.globalTier.filter((line) => !line.objectTB && vms.some(({id}) => id === line.id))
+  ]);
+}
+
 /** Lists the count and size of the nodes in a design's pools, for comparison with another design. */
 export function listNodes(design: Design, isListed: (pool: NodePool) => boolean = () => true): string[] {
   return listPools(design)
@@ -97,10 +106,19 @@ function checkInstalled(installed: Plan, current: Plan): Check[] {
   const idle = getOwnedHardware(current.scenario)?.globalTier.filter(({role}) => !running.has(role)) ?? [];
   const isFlexible = hasFlexiblePools(current);
   const isStock = (pool: NodePool) => (isFlexible ? isOwnedPool(pool) : !idle.some(({role}) => role === pool.role));
-  const nodes = listNodes(installed.design, isStock);
+  // A bare-metal node can grow within its server, so only its count is fixed.
+  const listStock = (design: Design) => {
+    const onServers = !isFlexible && usesBareMetalNodes(current.scenario) ? listHostedPools(design) : [];
+    const growing = onServers.filter((pool) => isStock(pool) && !pool.choice?.size);
+    return [
+      listNodes(design, (pool) => isStock(pool) && !growing.includes(pool)),
+      growing.map((pool) => [pool.role, getNodeOrInstanceCount(pool).plan].join()).sort()
+    ];
+  };
+  const nodes = listStock(installed.design);
   return [
     ({management}) => management.clusters <= installed.management.clusters,
-    ({design, constraints}) => constraints.downsizes || isSameData(listNodes(design, isStock), nodes)
+    ({design, constraints}) => constraints.downsizes || isSameData(listStock(design), nodes)
   ];
 }
 
