@@ -111,7 +111,8 @@ describe.each([
     const path = join(clone, "earlier.html");
     writeFileSync(path, html);
 
-    const [, upfront, , tco, end] = /Upfront.*?<b>(.*?)<.*?<b>(.*?)<.*?<b>(.*?)<.*?(Through \w+ \d+)/s.exec(html) ?? [];
+    const [upfront, , tco] = Array.from(html.matchAll(/<dd><b>(£[\d,]+)/g), ([, amount]) => amount);
+    const [end] = /Reaches £[\d,]+ by \w+ \d+/.exec(html.replaceAll("\u00a0", " ")) ?? [];
     await browser.goTo(pathToFileURL(path).href);
     await expect.poll(readFigures).toEqual(expect.arrayContaining([upfront, tco]));
     expect((await readAll("#observablehq-main .key-figures")).join().replaceAll("\u00a0", " ")).toContain(end);
