@@ -12,7 +12,7 @@ const TODAY = new Date(2026, 11, 31, 12);
 // These queries follow the user guide: the fleet of step 1, the requirement of step 5, and the layout chosen there.
 const rows = "Production:50:3:27:1@Frankfurt,Test:30:1:9:1@Frankfurt,Production:40:3:27:1@Dublin,Test:20:1:4:1@Dublin";
 const fleet = `classes=${rows}&provider=vsphere&regions=Frankfurt,Dublin&hosts=new&sizedFor=first-order&v=17`;
-const withRequirement = `${fleet}&growthEvents=2028-07:150&rtoMinutes=60`;
+const withRequirement = `${fleet}&growthEvents=2028-07:120&rtoMinutes=60`;
 const withFailover = `${withRequirement}&layout=regional&survive=region`;
 
 /** Each height ends the picture below a complete section. */
@@ -20,9 +20,9 @@ const screenshots = [
   {name: "example", address: "", height: 900},
   {name: "overview", address: `?${fleet}`, height: 735},
   {name: "scale-map", address: `pages/scale.html?${fleet}`, height: 870},
-  {name: "layouts", address: `pages/layouts.html?${withRequirement}`, height: 830},
+  {name: "layouts", address: `pages/layouts.html?${withRequirement}`, height: 802},
   {name: "bom", address: `pages/bill.html?${withFailover}`, height: 845},
-  {name: "cost", address: `pages/cost.html?${withFailover}`, height: 600},
+  {name: "cost", address: `pages/cost.html?${withFailover}`, height: 745},
   {name: "memo", address: `pages/memo.html?${withFailover}`, height: 1010}
 ];
 
