@@ -36,17 +36,21 @@ export function createReasonsSection(): UpdatablePageSection<ReasonsState> {
   return {element, show};
 }
 
+const loadReasons = () => import("../../lib/analyses/compare/reasons/reasons.js");
+
 /** The code loads with the first what-if. If it cannot, the page does without reasons until the next one. */
 async function renderReasons({live, baseline}: ReasonsState): Promise<HTMLElement[]> {
   const loaded = await Promise.all([
-    import("../../lib/analyses/compare/reasons/reasons.js"),
+    loadReasons(),
     ask("ledger", baseline.input, {channel: "baseline"}),
     ask("ledger", live.input),
-    judgeOrder({live, baseline})
+    judgeOrder({live, baseline}),
+    // A later request would wait behind the design search.
+    offerBaselineServer({live, baseline}).catch(() => undefined)
   ]).catch(() => undefined);
   if (!loaded) return [];
 
-  const [{explainChanges, keepServer}, before, after, verdict] = loaded;
+  const [{explainChanges}, before, after, verdict, offer] = loaded;
   const lines = explainChanges(
     {bomPlan: baseline.bomPlan, ledger: before},
     {bomPlan: live.bomPlan, ledger: after},
@@ -54,15 +58,20 @@ async function renderReasons({live, baseline}: ReasonsState): Promise<HTMLElemen
     verdict !== undefined
   ).map(({change, cause}) => el("p", "", el("b", "", `${change}:`), ` ${cause}.`));
   if (verdict) lines.unshift(el("p", "order-verdict", el("b", "", verdict.cover), verdict.next && ` ${verdict.next}`));
-
-  const kept = keepServer(baseline.bomPlan, live.bomPlan);
-  const options = {channel: "keep-server", worker: "forecast"} as const;
-  const offer = kept && (await ask("offer", live.input, {args: [kept.changes], ...options}).catch(() => undefined));
-  if (offer && !offer.design.fault) {
-    const button = createApplyButton(kept.label, kept.label, kept.changes, live.input, "text-link");
-    lines[0]?.append(el("span", "screen-only", " ", button, ` (${offer.shortPrice}).`));
-  }
+  if (offer) lines[0]?.append(offer);
   return lines;
+}
+
+/** Resolves to a button that keeps the baseline's server model, or to `undefined` if there is none to offer. */
+async function offerBaselineServer({live, baseline}: ReasonsState): Promise<HTMLElement | undefined> {
+  const kept = (await loadReasons()).keepServer(baseline.bomPlan, live.bomPlan);
+  if (!kept) return undefined;
+
+  const offer = await ask("offer", live.input, {args: [kept.changes], channel: "keep-server", worker: "forecast"});
+  if (!offer || offer.design.fault) return undefined;
+
+  const button = createApplyButton(kept.label, kept.label, kept.changes, live.input, "text-link");
+  return el("span", "screen-only", " ", button, ` (${offer.shortPrice}).`);
 }
 
 /** Resolves to `undefined` if the what-if changes nothing that the order depends on, or has an approval of its own. */
