@@ -6,7 +6,14 @@ import type {Scenario} from "../../lib/inputs/scenario/fields.js";
 import {addRow, nameScope, pasteCells} from "../../lib/inputs/scenario/fleet/edit-cells.js";
 import {spreadRows} from "../../lib/inputs/scenario/fleet/rows.js";
 import type {FleetColumn, RowScope, TableRow} from "../../lib/inputs/scenario/fleet/table.js";
-import {fleetColumns, isInScope, listSubtotals, listTableRows, sumRows} from "../../lib/inputs/scenario/fleet/table.js";
+import {
+  describeShrinkingRows,
+  fleetColumns,
+  isInScope,
+  listSubtotals,
+  listTableRows,
+  sumRows
+} from "../../lib/inputs/scenario/fleet/table.js";
 import {editFleet, saveRows} from "../../lib/inputs/scenario/fleet/table-changes.js";
 import type {ScenarioChanges, ScenarioFormContext} from "../../lib/inputs/scenario/forms/form.js";
 import {FormError, toFormOptions} from "../../lib/inputs/scenario/forms/form.js";
@@ -21,7 +28,7 @@ const detailColumns = ["largestWorkers", "machineDeployments"] as const;
 const subtotalColumns = ["name", "clusters", "workers", "machines", "growth"] as const;
 
 const HINT =
-  "Workers are the mean per cluster. Type a value or a change, such as +50% or x2, or paste from a spreadsheet.";
+  "Workers are the mean per cluster. Type a value or a change, such as +20, +50% or x2, or paste from a spreadsheet.";
 
 interface Line {
   readonly element: HTMLElement;
@@ -44,6 +51,7 @@ let tableCount = 0;
 export function createFleetTable(apply: ScenarioChangeHandler, importList: (file: File) => void): ScenarioFieldControl {
   let scenario: Scenario;
   const message = createErrorMessageElement();
+  const shrinking = el("small", {class: "warning", role: "status"});
   const regionList = el("datalist", {id: `fleet-regions-${++tableCount}`});
   const table = el(
     "table",
@@ -105,6 +113,7 @@ export function createFleetTable(apply: ScenarioChangeHandler, importList: (file
     const totals = listSubtotals(rows, scenario.regions);
 
     setText(message, "");
+    setText(shrinking, describeShrinkingRows(rows));
     setSelectOptions(regionList, toFormOptions(scenario.regions.map(({name}) => name)));
     showLines(
       table,
@@ -118,7 +127,7 @@ export function createFleetTable(apply: ScenarioChangeHandler, importList: (file
     table.classList.toggle("is-uniform", !scenario.classes.length && rows.length === 1);
   }
 
-  const footer = el("div", "row", add, el("small", "", HINT));
+  const footer = el("div", "row", add, el("small", "", HINT), shrinking);
   const element = el(
     "div",
     "fleet-table",

@@ -7,7 +7,7 @@ import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js"
 import {validateScenario} from "../../../../src/lib/inputs/scenario/file.js";
 import {pasteCells} from "../../../../src/lib/inputs/scenario/fleet/edit-cells.js";
 import type {FleetColumn, RowScope} from "../../../../src/lib/inputs/scenario/fleet/table.js";
-import {listTableRows} from "../../../../src/lib/inputs/scenario/fleet/table.js";
+import {describeShrinkingRows, listTableRows, sumRows} from "../../../../src/lib/inputs/scenario/fleet/table.js";
 import {editFleet, saveRows} from "../../../../src/lib/inputs/scenario/fleet/table-changes.js";
 import type {ScenarioChanges} from "../../../../src/lib/inputs/scenario/forms/form.js";
 import {regionFormsBySetting} from "../../../../src/lib/inputs/scenario/forms/region-forms.js";
@@ -27,7 +27,7 @@ const listRows = ({classes = []}: ScenarioInput) => formatClusterProfiles(classe
 const listRegions = (input: ScenarioInput) => complete(input).regions.map(({name}) => name);
 
 describe("a subtotal", () => {
-  test.each(["128", "x2", "+100%", "2×"])("doubles Warsaw as %s, and leaves Frankfurt alone", (text) => {
+  test.each(["128", "x2", "+100%", "2×", "+64"])("doubles Warsaw as %s, and leaves Frankfurt alone", (text) => {
     const edited = edit(insurer, {region: "Warsaw"}, "clusters", text);
     expect(complete(edited)).toMatchObject({clusters: 244, machines: 2_553, regions: insurer.regions});
     expect(edited.classes?.slice(0, 3)).toEqual(insurer.classes?.slice(0, 3));
@@ -52,6 +52,25 @@ describe("a subtotal", () => {
     expect(describeScenarioChanges(input, edited, catalog)).toEqual(["Warsaw: 90 → 180 clusters"]);
   });
 
+  test.each(["none", "10"])("leaves a row whose growth is %s out of its target", (flat) => {
+    const rows = ["paint:120:3:0@East", "weld:160:3:1@East", "dc:10:3:37@East", "dc:20:3:37@West"];
+    const edited = edit({...fleetOf(...rows), profileGrowth: [`dc@East:${flat}`]}, {region: "East"}, "growth", "710");
+    expect(edited.profileGrowth).toEqual(["paint@East:300", "weld@East:400", `dc@East:${flat}`]);
+    expect(sumRows(listTableRows(complete(edited)).slice(0, 3)).growth).toBe("To 710");
+  });
+
+  test("names the rows that it takes past their targets", () => {
+    const input = {
+      ...fleetOf("a:120:3:0@East", "b:100:3:1@East", "a:50:3:0@West"),
+      profileGrowth: ["a@East:220", "b:300"]
+    };
+    const describeRows = (scenario: ScenarioInput) => describeShrinkingRows(listTableRows(complete(scenario)));
+    expect(describeRows(input)).toBe("");
+    expect(describeRows(edit(input, {region: "East"}, "clusters", "x2"))).toContain(
+      "shrink a in East from 240 to 220."
+    );
+  });
+
   test("renames a region or a group wherever it is used", () => {
     const input = {
       ...insurer,
@@ -72,6 +91,16 @@ describe("a row", () => {
   test("of two numbers stays two numbers", () => {
     const edited = edit({clusters: 300, machines: 6_001}, {index: 0}, "clusters", "600");
     expect(complete(edited)).toMatchObject({clusters: 600, machines: 12_002, classes: []});
+  });
+
+  test.each<[FleetColumn, string, string]>([
+    ["clusters", "+1,000", "edge:1040:1:2:1"],
+    ["clusters", "-10", "edge:30:1:2:1"],
+    ["workers", "+ 1.5", "edge:40:1:3.5:1"],
+    ["workers", "−1", "edge:40:1:1:1"],
+    ["machines", "+40", "edge:40:1:3:1"]
+  ])("changes its %s by %s", (column, text, row) => {
+    expect(listRows(edit(fleetOf("edge:40:1:2"), {index: 0}, column, text))).toBe(row);
   });
 
   test("leaves the fleet's size behind if it is the last one", () => {
@@ -106,6 +135,7 @@ describe("a row", () => {
   test.each<[FleetColumn, string, string]>([
     ["clusters", "many", "Production in Frankfurt: Clusters must be"],
     ["clusters", "-100%", "Production in Frankfurt: Clusters must be"],
+    ["clusters", "-58", "Production in Frankfurt: Clusters must be"],
     ["controlPlaneMachines", "2", "Control plane must be 1, 3 or 5"],
     ["machines", "7", "Machines must be"],
     ["growth", "fast", "Growth must be"],

@@ -24,7 +24,7 @@ import {
   withWorkers
 } from "./profiles.js";
 import {resizeProfiles} from "./resize-profiles.js";
-import {shareGrowth} from "./rows.js";
+import {findFinalSize, shareGrowth} from "./rows.js";
 import type {FleetColumn, RowScope, TableRow} from "./table.js";
 import {fleetColumns, isInScope, sumRows} from "./table.js";
 
@@ -33,19 +33,32 @@ type Rows = readonly TableRow[];
 /** Returns the edited rows, or throws an error that completes a sentence about the column. */
 type CellEditor = (rows: Rows, text: string) => Rows;
 
-const PERCENT_CHANGE = /^([-+−])\s*(\d+(?:[.,]\d+)?)\s*%$/;
+const PERCENT_CHANGE = /^[-+−]\s*(\d+(?:[.,]\d+)?)\s*%$/;
+const DIFFERENCE = /^[-+−]\s*(\d.*)$/;
 const FACTOR = /^[x×*]\s*(\d+(?:[.,]\d+)?)$|^(\d+(?:[.,]\d+)?)\s*[x×]$/i;
 
-/** Reads a number, or a change of the current one such as "+50%" or "x2". */
+/** Reads a number, or a change of the current one such as "+20", "+50%" or "x2". */
 function readNumber(text: string, current: number | string, options: NumberParseOptions): number {
-  const toNumber = (digits: string) => Number(digits.replace(",", "."));
-  const [, sign, percent] = PERCENT_CHANGE.exec(text) ?? [];
-  const [, before, times = before] = FACTOR.exec(text) ?? [];
-  const factor = percent ? 1 + ((sign === "+" ? 1 : -1) * toNumber(percent)) / 100 : times && toNumber(times);
-  if (typeof factor !== "number") return unwrapParseResult(parseLocalizedNumber(text, {...options, written: "typed"}));
+  const changed = applyChange(text, Number(current), options);
+  if (changed === undefined) return unwrapParseResult(parseLocalizedNumber(text, {...options, written: "typed"}));
 
-  const changed = (options.integer ? Math.round : roundMean)(factor * Number(current));
-  return unwrapParseResult(parseLocalizedNumber(String(changed), {...options, written: "program"}));
+  const rounded = (options.integer ? Math.round : roundMean)(changed);
+  return unwrapParseResult(parseLocalizedNumber(String(rounded), {...options, written: "program"}));
+}
+
+/** Returns `undefined` if the text is not a change. */
+function applyChange(text: string, current: number, options: NumberParseOptions): number | undefined {
+  const toNumber = (digits: string) => Number(digits.replace(",", "."));
+  const [, before, times = before] = FACTOR.exec(text) ?? [];
+  if (times) return current * toNumber(times);
+
+  const direction = text.startsWith("+") ? 1 : -1;
+  const [, percent] = PERCENT_CHANGE.exec(text) ?? [];
+  if (percent) return current * (1 + (direction * toNumber(percent)) / 100);
+
+  const [, amount] = DIFFERENCE.exec(text) ?? [];
+  if (!amount) return undefined;
+  return current + direction * unwrapParseResult(parseLocalizedNumber(amount, {...options, min: 0, written: "typed"}));
 }
 
 function checkName(text: string, separators: string): string {
@@ -65,6 +78,16 @@ function countFewestMachines(rows: Rows): number {
 function setMachines(rows: Rows, machines: number): Rows {
   if (rows.length > 1) return resizeProfiles(rows, {machines});
   return rows.map((row) => withWorkers(row, machines / row.clusters - row.controlPlaneMachines));
+}
+
+/** Divides a subtotal's target among its rows. A row that is set not to grow stays as it is, if the others can reach it. */
+function shareTarget(rows: Rows, target: number): Rows {
+  const growing = rows.filter((row) => findFinalSize(row) !== row.clusters);
+  const rest = target - countClusters(rows) + countClusters(growing);
+  if (!growing.length || rest < growing.length) return shareGrowth(rows, {target});
+
+  const shared = shareGrowth(growing, {target: rest});
+  return rows.map((row) => shared[growing.indexOf(row)] ?? row);
 }
 
 const maximums = clusterProfileFieldMaximums;
@@ -107,7 +130,7 @@ const editors: Readonly<Record<FleetColumn, CellEditor>> = {
   growth(rows, text) {
     const growth = parseProfileGrowth(text);
     if (text && !growth) throw new Error(`must be ${PROFILE_GROWTH_REQUIREMENT}, got ${quoteForMessage(text)}`);
-    return shareGrowth(rows, growth);
+    return growth && "target" in growth ? shareTarget(rows, growth.target) : shareGrowth(rows, growth);
   },
   largestWorkers: (rows, text) =>
     rows.map((row) => {

@@ -37,10 +37,16 @@ export function shareGrowth<Row extends FleetRow>(rows: readonly Row[], growth: 
   return rows.map((row, index) => ({...row, growth: {target: targets[index] || 1}}));
 }
 
+/** Returns the clusters that a row ends with, or `undefined` if that depends on a rate or on the fleet's growth. */
+export function findFinalSize({clusters, growth}: FleetRow): number | undefined {
+  if (growth && "target" in growth) return growth.target;
+  return growth?.percent === 0 ? clusters : undefined;
+}
+
 /** Returns the growth that rows have together, or `undefined` if they have none or no single value describes it. */
 export function sumGrowth(rows: Rows): ProfileGrowth | undefined {
-  const targets = rows.flatMap(({growth}) => (growth && "target" in growth ? growth.target : []));
-  if (targets.length && targets.length === rows.length) return {target: sum(targets)};
+  const sizes = rows.map(findFinalSize);
+  if (rows.some(({growth}) => growth && "target" in growth) && !sizes.includes(undefined)) return {target: sum(sizes)};
   return rows.every(({growth}) => isSameData(growth, rows[0]?.growth)) ? rows[0]?.growth : undefined;
 }
 

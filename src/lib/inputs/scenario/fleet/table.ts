@@ -2,14 +2,14 @@
 
 import {groups} from "d3-array";
 import {apportionByWeight} from "../../../common/engine/apportion.js";
-import {formatUpToTenDecimals} from "../../../common/text/format.js";
+import {formatList, formatNumber, formatUpToTenDecimals} from "../../../common/text/format.js";
 import type {Region} from "../field-kinds.js";
 import type {FieldKey, Scenario} from "../fields.js";
 import {sumClustersAndMachinesInProfiles} from "../parse.js";
 import {describeProfileGrowth} from "./profile-growth.js";
-import {getLargestWorkers, mergeProfiles, roundMean, withRegion} from "./profiles.js";
+import {getLargestWorkers, mergeProfiles, nameProfile, roundMean, withRegion} from "./profiles.js";
 import type {FleetRow} from "./rows.js";
-import {placeRows, sortByRegion, spreadRows, sumGrowth, toRows} from "./rows.js";
+import {findFinalSize, placeRows, sortByRegion, spreadRows, sumGrowth, toRows} from "./rows.js";
 
 export interface TableRow extends FleetRow {
   /** The row's name before an edit, by which environments know it. */
@@ -96,6 +96,15 @@ export function sumRows(rows: readonly TableRow[]): Record<FleetColumn, string |
     largestWorkers: merged ? getLargestWorkers(merged) : "",
     machineDeployments: merged?.machineDeployments ?? ""
   };
+}
+
+/** Names the rows whose growth target is below their size, or returns "". A resize can pass a target unnoticed. */
+export function describeShrinkingRows(rows: readonly TableRow[]): string {
+  const phrases = rows.flatMap((row) => {
+    const size = findFinalSize(row) ?? row.clusters;
+    return size < row.clusters ? `${nameProfile(row)} from ${formatNumber(row.clusters)} to ${formatNumber(size)}` : [];
+  });
+  return phrases.length ? `The growth targets shrink ${formatList(phrases)}.` : "";
 }
 
 /** Formats a count or a mean with at most two decimals. */

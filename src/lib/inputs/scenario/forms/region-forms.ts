@@ -8,7 +8,7 @@ import {getProviderMetadata} from "../../catalog/vocabulary.js";
 import {findFleetPercentagesError, generateRowName, parseRegionFormRows, toRegionFormRows} from "../drafts.js";
 import type {Region} from "../field-kinds.js";
 import {providers, type Scenario, scenarioFields} from "../fields.js";
-import {withRegion} from "../fleet/profiles.js";
+import {hasRegionalProfiles, withRegion} from "../fleet/profiles.js";
 import {fromRows, placeRows, resizeRegion, sortByRegion, spreadRows} from "../fleet/rows.js";
 import {formatMean, listTableRows} from "../fleet/table.js";
 import {parseFieldText} from "../parse.js";
@@ -110,7 +110,7 @@ const regionsForm: SettingFormDefinition = {
       {
         name: "percent",
         isReadOnly: !usesShares(scenario),
-        label: "Share (%)",
+        label: usesShares(scenario) && hasRegionalProfiles(scenario) ? "Share of unassigned (%)" : "Share (%)",
         placeholder: usesShares(scenario)
           ? (toRegionFormRows(scenario.regions)[index]?.percent ?? "")
           : formatMean((100 * (countClusters(scenario)[index] ?? 0)) / scenario.clusters)
