@@ -26,6 +26,8 @@ const FIRST_ACTIONS = 5;
  * label, because plotting it would flatten the fleet size line.
  */
 const MAX_CAPACITY_RATIO = 4;
+/** A smaller change of capacity gets no label, because it only follows the fleet's mix. */
+const MIN_STEP = 0.02;
 const margins = {marginLeft: 46, marginRight: 46, marginTop: 26, marginBottom: 48};
 const MARKER_WIDTH_PX = 27;
 const LABEL_WIDTH_PX = 44;
@@ -98,8 +100,7 @@ function buildPlotOptions(
   const points = months.flatMap(({date, clusters, capacity}, index) => {
     const previous = index ? (months[index - 1] as Month).capacity : enough;
     const stepsUp = previous !== null && (capacity === null || capacity > previous);
-    const shortage = index ? shortages.find((other) => other.date === date) : undefined;
-    const before = stepsUp ? (shortage?.clusters ?? previous) : capacity;
+    const before = stepsUp ? previous : capacity;
     return [before, capacity].map((level) => ({date, clusters, capacity: Math.min(top, level ?? top)}));
   });
 
@@ -107,7 +108,7 @@ function buildPlotOptions(
   const x = ({date}: {readonly date: string}) => parseUtcDate(date < origin.date ? origin.date : date);
   const span = width - margins.marginLeft - margins.marginRight;
   const toPixel = (item: {readonly date: string}) => (span * (+x(item) - +x(origin))) / (+x(last) - +x(origin) || 1);
-  const levels = months.filter(({capacity}, index) => capacity !== months[index - 1]?.capacity);
+  const levels = months.filter(({capacity}, index) => !index || isStep(months[index - 1]?.capacity ?? null, capacity));
   const labeledLevels = clusterByDistance(levels, toPixel, LABEL_WIDTH_PX).flatMap(([level]) => level ?? []);
 
   const numberedActions = actions.slice(0, actions.length > FIRST_ACTIONS + 2 ? FIRST_ACTIONS : undefined);
@@ -183,6 +184,9 @@ function buildPlotOptions(
     ]
   };
 }
+
+const isStep = (before: number | null, after: number | null): boolean =>
+  before === null || after === null ? before !== after : Math.abs(after - before) > MIN_STEP * before;
 
 /**
  * Groups items that lie close together on the time axis: within `pixels` of their group's first item. The items must be

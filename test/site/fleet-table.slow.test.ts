@@ -118,3 +118,14 @@ test("clicking the capacity enters its mix", async () => {
   expect(await readSize(page)).toEqual(quoted);
   expect(await readText(page, ".what-if")).toMatch(/^What-if Production: 74 → \d+ clusters$/);
 });
+
+test("the capacity line does not dip to a shortage that an order prevents", async () => {
+  const rows = "a:195:3:2.77:1@westeurope,a:185:3:3.19:1@eastus,a:70:3:2.86:1@australiaeast";
+  const {page} = await visit(
+    `?regions=westeurope,eastus,australiaeast&classes=${rows}&layout=regional&platform=argo-cd&provider=azure&sizedFor=first-order`
+  );
+  const line = await page.locator("#steps [aria-label=line] path").first().getAttribute("d");
+  const heights = Array.from(line?.matchAll(/,([\d.]+)/g) ?? [], ([, y]) => -Number(y));
+  expect(new Set(heights).size).toBe(3);
+  expect(heights).toEqual(heights.toSorted((a, b) => a - b));
+});
