@@ -165,3 +165,55 @@ test("a single value under Sensitivity analysis changes the plan, and its row st
   await click(page, "Reset to baseline");
   await expect.poll(() => readText(page, ".key-figures")).toBe(before);
 });
+
+test("approving an option keeps the baseline that it was compared with", async () => {
+  const {page, problems} = await visit("?clusters=20&sizedFor=first-order");
+  await enter(page, "Workload clusters", "30");
+  await click(page, "Save for comparison");
+  await page.getByText("Saved as an option").waitFor();
+  await page.getByRole("button", {name: "Mark as approved"}).click();
+  await page.getByRole("link", {name: /^Approved on/}).waitFor();
+  await goTo(page, "Decision memo");
+  await expect.poll(() => readOptions(page)).toEqual(["A: 30 clusters", "B: 20 clusters"]);
+  expect(problems).toEqual([]);
+});
+
+test("a discount returns with its cloud", async () => {
+  const {page, problems} = await visit("pages/cost?clusters=90&provider=azure&discountPercent=12");
+  for (const [cloud, discount] of [
+    ["AWS", undefined],
+    ["Azure", "12"]
+  ]) {
+    await revealSection(page, "books");
+    await page.getByRole("button", {name: new RegExp(`^Use: ${cloud} \\(on`)}).click();
+    await page.getByText(`Applied: ${cloud}`).waitFor();
+    await expect.poll(() => settingsInAddress(page).discountPercent).toBe(discount);
+  }
+  expect(problems).toEqual([]);
+});
+
+test("a quote returns with its server", async () => {
+  const {page, problems} = await visit("pages/bill?clusters=90&hosts=new&server=R660%3D32x256:3.84TB@11900");
+  for (const [cores, server] of [
+    ["48", "48x256:3.84TB"],
+    ["32", "R660=32x256:3.84TB@11900"]
+  ] as const) {
+    await page.getByLabel(/^Cores per server in/).selectOption(cores);
+    await expect.poll(() => settingsInAddress(page).server).toBe(server);
+    await waitForCurrentResults(page);
+  }
+  expect(problems).toEqual([]);
+});
+
+test("an approved commitment is not compared with terms that would ignore it", async () => {
+  const {page} = await visit("pages/cost?clusters=90&provider=azure&commitment=3yr&sizedFor=first-order");
+  const heading = page.getByRole("heading", {name: "On demand vs. commitments"});
+  await heading.waitFor();
+  await goTo(page, "Overview");
+  await page.getByRole("button", {name: "Mark as approved"}).click();
+  await page.getByRole("link", {name: /^Approved on/}).waitFor();
+  await goTo(page, "Cost");
+  await page.locator("#books table").waitFor();
+  await waitForCurrentResults(page);
+  expect(await heading.count()).toBe(0);
+});

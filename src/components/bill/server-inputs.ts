@@ -4,7 +4,7 @@ import {sort} from "d3-array";
 import type {HardwarePurchase} from "../../lib/analyses/bom/purchases.js";
 import {formatNumber} from "../../lib/common/text/format.js";
 import {parseLocalizedNumber} from "../../lib/common/text/numbers.js";
-import type {Scenario} from "../../lib/inputs/scenario/fields.js";
+import type {Scenario, ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {convertToUsd} from "../../lib/inputs/scenario/local-prices.js";
 import {
   findChosenServerCount,
@@ -22,6 +22,7 @@ import {findConfiguration, standardServerParts} from "../../lib/model/cost/serve
 import {describeServerShortfall} from "../../lib/notices/server-notices.js";
 import {el, setText} from "../dom.js";
 import {changeScenario} from "../page-scenario.js";
+import type {ControlChoice} from "../state/kept-values.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 
 const partLabels: Readonly<Record<keyof ServerSize, {readonly name: string; readonly unit: string}>> = {
@@ -107,13 +108,15 @@ function createPartSelect(part: keyof ServerSize, purchase: HardwarePurchase, sc
     scenario.regions.length > 1 && "All regions buy the same server.",
     chosen.usd !== undefined && "Your quote was for the previous server, so the price is an estimate again."
   ];
-  select.onchange = () =>
-    applySpec(
-      {...chosen, name: undefined, usd: undefined, [part]: Number(select.value) || undefined},
-      notes.filter(Boolean).join(" ")
-    );
+  const read = ({server = []}: ScenarioInput) => formatServerSpec(pickParts(getServerSpec(server)));
+  select.onchange = () => {
+    const parts = {...pickParts(chosen), [part]: Number(select.value) || undefined};
+    applySpec(parts, notes.filter(Boolean).join(" "), {control: "server", value: formatServerSpec(parts), read});
+  };
   return select;
 }
+
+const pickParts = (spec: ServerSpec): ServerSpec => ({...spec, name: undefined, usd: undefined});
 
 /** Renders the input for a quoted price in the plan's currency. Entering one also fixes the server's parts. */
 export function renderServerPriceInput(
@@ -149,9 +152,9 @@ export function renderServerPriceInput(
   return el("span", "license-price", el("span", "amount", input, message), el("small", "", currency.code));
 }
 
-function applySpec(spec: ServerSpec, message = ""): void {
+function applySpec(spec: ServerSpec, message = "", choice?: ControlChoice): void {
   const text = formatServerSpec(spec);
-  changeScenario({server: text ? [text] : undefined, serverSize: undefined}, message);
+  changeScenario({server: text ? [text] : undefined, serverSize: undefined}, message, choice);
 }
 
 function report(input: HTMLInputElement, message: HTMLElement, problem: string): void {

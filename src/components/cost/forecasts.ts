@@ -2,13 +2,16 @@
 
 import {listHostingChoices} from "../../lib/analyses/designs/candidates/providers.js";
 import type {CostForecast} from "../../lib/analyses/growth/annual-cost.js";
+import {isHardwareAsset} from "../../lib/analyses/growth/prepayments.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {type CommitmentTerm, commitmentTerms} from "../../lib/inputs/catalog/vocabulary.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
+import {addMonths} from "../../lib/model/base/forecast-dates.js";
 import type {HostingOption, HostingTable} from "../../lib/outputs/hosting.js";
-import {isCurrentScenario} from "../page-scenario.js";
+import {getScenarioStore, isCurrentScenario} from "../page-scenario.js";
 import {loadAllPriceBooks, loadCatalogWithPrices} from "../state/prices.js";
+import {getTodayIsoDate} from "../state/today.js";
 import {ask} from "../workers/ask.js";
 
 /** Holds a plan's cost forecast at the discounted prices that the user pays (`net`) and at list prices (`list`). */
@@ -33,7 +36,7 @@ export interface CostForecastForCommitmentTerm extends CostForecast {
 
 /**
  * Forecasts the cost for on-demand pricing and then for each commitment term. Returns an empty list if the price book
- * offers no commitments.
+ * offers no commitments, or if an approved one is still running, because the other terms' prices would ignore it.
  */
 export async function forecastCostPerCommitmentTerm(
   tables: Catalog,
@@ -43,7 +46,10 @@ export async function forecastCostPerCommitmentTerm(
   const availableTerms = commitmentTerms.filter((commitment) =>
     prices?.instances.some(({term}) => term === commitment)
   );
-  if (availableTerms.length < 2 || !isCurrentScenario(input)) return [];
+  const isCommitted = input.approved?.design.prepaid.some(
+    (lot) => !isHardwareAsset(lot) && lot.termMonths > 0 && addMonths(lot.since, lot.termMonths - 1) > getTodayIsoDate()
+  );
+  if (availableTerms.length < 2 || isCommitted || !isCurrentScenario(input)) return [];
 
   const options = availableTerms.map(async (commitment) => {
     const forecast = await (commitment === (input.commitment ?? "on-demand")
@@ -73,10 +79,10 @@ export async function forecastCostPerProvider(
   input: ScenarioInput,
   channel = ""
 ): Promise<HostingOption[]> {
-  const books = await loadAllPriceBooks(tables, input);
+  const [books, {baseline}] = await Promise.all([loadAllPriceBooks(tables, input), getScenarioStore()]);
   if (!isCurrentScenario(input)) return [];
 
-  const requests = listHostingChoices(input, books, tables).map(async (choice, index) => {
+  const requests = listHostingChoices(input, books, tables, baseline).map(async (choice, index) => {
     const isCurrent = !Object.keys(choice.changes).length;
     const cost = await ask(
       "hosting",
