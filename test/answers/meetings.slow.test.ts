@@ -2,9 +2,19 @@
 
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
+import {buildCashTable} from "../../src/lib/analyses/compare/cash-table.js";
+import {buildDecisionMemo, summarizeSelectedPlan} from "../../src/lib/analyses/compare/memo.js";
+import {buildDecisionMemoTable} from "../../src/lib/analyses/compare/option-rows.js";
+import {explainChanges} from "../../src/lib/analyses/compare/reasons/reasons.js";
 import {rankAssumptions} from "../../src/lib/analyses/decision/assumptions.js";
+import {buildActionPlan} from "../../src/lib/analyses/growth/actions.js";
 import {approvePlan} from "../../src/lib/analyses/growth/approve.js";
-import {buildForecastHeadline, describeCapacity} from "../../src/lib/analyses/growth/headline.js";
+import {
+  buildForecastHeadline,
+  describeCapacity,
+  describeSupportedFleet
+} from "../../src/lib/analyses/growth/headline.js";
+import {describeMigrations} from "../../src/lib/analyses/growth/migrations.js";
 import {describeChangeSinceApproval} from "../../src/lib/analyses/growth/since-approval.js";
 import {describeTcoParts} from "../../src/lib/analyses/growth/tco-caption.js";
 import {USD} from "../../src/lib/common/text/currency.js";
@@ -12,7 +22,7 @@ import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {resizeRegion, toRows} from "../../src/lib/inputs/scenario/fleet/rows.js";
 import {planScenario} from "../sizing-properties/fleets.js";
 import {fleetOf} from "../support/fleet-tables.js";
-import {openPlan} from "./user.js";
+import {type OpenPlan, openPlan} from "./user.js";
 
 const TODAY = "2027-01-02";
 const common: ScenarioInput = {basis: "demand", platform: "flux", centraliseMetrics: true, sizedFor: "first-order"};
@@ -105,4 +115,97 @@ test("the cost that depends on the metrics volume includes remote write", () => 
   const {text = ""} = rankAssumptions(forecast).find(({id}) => id === "metrics") ?? {};
   expect(written).toBeGreaterThan(2_000);
   expect(Number(/\$([\d,]+)/.exec(text)?.[1]?.replace(",", ""))).toBeGreaterThan(written);
+});
+
+const listActions = ({forecast, catalog}: OpenPlan) =>
+  buildActionPlan(forecast(), catalog)
+    .map(({what, why}) => `${what}: ${why}`)
+    .join("\n");
+
+describe("an approved plan with a commitment in each region", () => {
+  const rows = ["saas:200:3:3@westeurope", "saas:180:3:3@eastus"];
+  const onDemand = openPlan(
+    {...fleetOf(...rows), provider: "azure", layout: "regional", sizedFor: "first-order", start: "2027-02"},
+    TODAY
+  );
+  const proposed = onDemand.change({commitment: "3yr"});
+  const approve = () => proposed.change(approvePlan(proposed.forecast()));
+
+  function writeMemo(today: string) {
+    const plans = [approve(), proposed].map(({input}) => openPlan(input, today));
+    const options = plans.map(({bom, catalog}, index) => ({
+      letter: "ab".charAt(index),
+      name: "Option",
+      bomPlan: bom(),
+      plan: bom().ordered,
+      catalog
+    }));
+    return buildDecisionMemo(options, proposed.catalog, new Date(today));
+  }
+
+  test("needs as much cash as it did before the approval", () => {
+    const [approved, other] = buildCashTable(writeMemo(TODAY), USD).rows.map(({amounts}) => Number(amounts.at(-1)));
+    expect(Math.abs(Number(approved) - Number(other))).toBeLessThanOrEqual(1);
+  });
+
+  test.each([
+    [TODAY, true, undefined],
+    ["2027-02-03", false, ["March 2030", "February 2030"]]
+  ])("on %s, is compared with an option only if they end together", (today, isCompared, ends) => {
+    const {options, fleet} = writeMemo(today);
+    const table = buildDecisionMemoTable(options, USD, proposed.catalog).flatMap((section) => section.rows);
+    expect(summarizeSelectedPlan(options, fleet, proposed.catalog).includes("Option B")).toBe(isCompared);
+    expect(table.find(({name}) => name === "TCO through")?.values).toEqual(ends);
+  });
+
+  test("names a new region instead of a capacity of two clusters", () => {
+    const expanded = approve().change(fleetOf(...rows, "saas:12:3:3@uksouth"));
+    const forecast = expanded.forecast();
+    for (const text of [
+      describeSupportedFleet(forecast),
+      describeCapacity(forecast),
+      buildForecastHeadline(forecast).lead
+    ])
+      expect(text).toContain("no management cluster in uksouth");
+    expect(listActions(expanded)).not.toContain("maximum size");
+  });
+
+  test("does not blame growth if the user merges its management clusters", () => {
+    const merged = approve().change({layout: "multi"});
+    expect(listActions(merged)).toContain("Move 180 workload clusters to the remaining management clusters");
+    expect(describeMigrations(merged.forecast()).join()).toContain("fewer management clusters");
+  });
+
+  test("as a what-if, moves no order of the baseline", async () => {
+    expect((await proposed.ask("orderVerdict", await onDemand.ask("baselineOrder"))).next).toBe(
+      "A commitment is due now."
+    );
+  });
+});
+
+test("locked hardware is not called a requirement, and has one capacity", () => {
+  const actions = listActions(
+    openPlan({clusters: 300, pools: ["platform=7:8x32"], lockHardware: true, sizedFor: "first-order"}, TODAY)
+  );
+  expect(actions).toContain("this is the hardware that you chose");
+  expect(actions).toMatch(/is full in \w+ \d{4}$/m);
+});
+
+describe("a what-if's reasons", () => {
+  async function explain(input: ScenarioInput, changes: ScenarioInput): Promise<string> {
+    const baseline = openPlan({...input, sizedFor: "first-order"}, TODAY);
+    const read = async ({bom, ask}: OpenPlan) => ({bomPlan: bom(), ledger: await ask("ledger")});
+    const reasons = explainChanges(await read(baseline), await read(baseline.change(changes)), USD);
+    return reasons.map(({change, cause}) => `${change}: ${cause}`).join("\n");
+  }
+
+  test("name the license that an amount includes", async () => {
+    const changes: ScenarioInput = {hosts: "new", prices: {"onprem/licence-usd-per-core": 300}};
+    expect(await explain({clusters: 700}, changes)).toContain("power, rack space and hypervisor licenses");
+  });
+
+  test("describe the larger of two management clusters that are sized alike", async () => {
+    const input: ScenarioInput = {...fleetOf("a:80:3:5@West", "a:120:3:5@East"), growthPercent: 0};
+    expect(await explain(input, {survive: "region"})).toContain("sized for 200 clusters but normally manages 120");
+  });
 });

@@ -338,7 +338,12 @@ export function paysForSupport(plan: Plan): boolean {
 
 /** Lists what servers cost each month, such as "power and rack space". */
 export const listRunningCosts = (hasSupport: boolean, hasLicenses: boolean): string =>
-  formatList(["power", "rack space", ...(hasSupport ? ["support"] : []), ...(hasLicenses ? ["licenses"] : [])]);
+  formatList([
+    "power",
+    "rack space",
+    ...(hasSupport ? ["support"] : []),
+    ...(hasLicenses ? ["hypervisor licenses"] : [])
+  ]);
 
 /** Names what a plan's monthly payment is for, such as "Power, rack space and hypervisor licenses". */
 export function describeMonthlyCharges(plan: Plan): string {

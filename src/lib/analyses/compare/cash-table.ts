@@ -10,10 +10,11 @@ import type {PricedLayout} from "../designs/comparison.js";
 import {forecastAnnualCosts, tabulateCash} from "../growth/annual-cost.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import type {GrowthForecastMonth} from "../growth/forecast-month.js";
+import {sumApprovedUpfront} from "./decision.js";
 import type {DecisionMemo} from "./memo.js";
 
 export interface CashTable {
-  /** The headings of the amounts: each fiscal year, and then the total. */
+  /** The headings of the amounts: any approved order, each fiscal year, and then the total. */
   readonly headings: readonly string[];
   /** Amounts are in whole units of the display currency. */
   readonly rows: readonly {readonly name: string; readonly growth: string; readonly amounts: readonly number[]}[];
@@ -27,21 +28,29 @@ export function buildCashTable(
 ): CashTable {
   const rows = options.flatMap(({letter, name, forecast}) => {
     const growth = describeFleetGrowth(forecast);
+    const approved = Math.round(currency.rate * sumApprovedUpfront(forecast.growth.scenario));
     if (layouts)
-      return layouts.map((row) => ({name: nameLayout(row, layouts), growth, costs: row.offer.design.annualCosts}));
+      return layouts.map((row) => ({
+        name: nameLayout(row, layouts),
+        growth,
+        approved,
+        costs: row.offer.design.annualCosts
+      }));
 
     const costs = forecastAnnualCosts(forecast);
-    return costs ? {name: options.length > 1 ? `${letter.toUpperCase()}: ${name}` : name, growth, costs} : [];
+    return costs ? {name: options.length > 1 ? `${letter.toUpperCase()}: ${name}` : name, growth, approved, costs} : [];
   });
 
   const {years, cash} = tabulateCash(
     rows.map(({costs}) => costs),
     currency
   );
+  // An approved order is not among the forecast's payments, so its plan would otherwise seem to need less cash.
+  const hasApproved = rows.some(({approved}) => approved);
   return {
-    headings: [...years.map((year) => `Cash, ${year}`), "Total cash"],
-    rows: rows.map(({name, growth}, index) => {
-      const amounts = cash[index] ?? [];
+    headings: [...(hasApproved ? ["Approved upfront"] : []), ...years.map((year) => `Cash, ${year}`), "Total cash"],
+    rows: rows.map(({name, growth, approved}, index) => {
+      const amounts = [...(hasApproved ? [approved] : []), ...(cash[index] ?? [])];
       return {name, growth, amounts: [...amounts, sum(amounts)]};
     })
   };

@@ -467,13 +467,10 @@ function compareAlternative(
   });
 }
 
-/**
- * Returns whether two forecasts have the same length and fleet sizes, so that their costs are comparable. Their dates
- * can differ, because a plan that buys servers starts after delivery.
- */
+/** Returns whether two forecasts have the same dates and fleet sizes, so that their costs are comparable. */
 function hasSameForecast(a: AnalyzedCandidatePlan, b: AnalyzedCandidatePlan): boolean {
   const ends = ({forecast: {months}}: AnalyzedCandidatePlan) =>
-    [months[0], months.at(-1)].map((end) => [end?.fleet.month, end?.fleet.clusters, end?.fleet.machines]).join();
+    [months[0], months.at(-1)].map((end) => [end?.fleet.date, end?.fleet.clusters, end?.fleet.machines]).join();
   return ends(a) === ends(b);
 }
 

@@ -160,9 +160,9 @@ function costRows(
   const owed = options.map(({money}) => convert(money && roundOwedAfterward(money)));
   const nonCash = options.some(({money}) => money?.earlierPurchases) ? "Remaining value" : "Depreciation";
   const hasAddedPurchase = options.some((option) => buildOrderBom(option).adjustment);
-  const [end, ...otherEnds] = new Set(options.map(({money}) => money?.until));
-  const lastMonthName =
-    end && !otherEnds.length ? `Monthly OpEx in ${formatForecastDate(end)}` : "Monthly OpEx in the final month";
+  const ends = options.map(({money}) => (money ? formatForecastDate(money.until) : ""));
+  const [end, ...otherEnds] = new Set(ends);
+  const lastMonthName = end && !otherEnds.length ? `Monthly OpEx in ${end}` : "Monthly OpEx in the final month";
 
   const approved = row(
     "Approved upfront",
@@ -186,6 +186,8 @@ function costRows(
       formatTcoLabelForComparedPlans(options),
       options.map(({money}) => convert(money?.tco))
     ),
+    // An approved plan's horizon moves with the calendar, while a saved option keeps its dates.
+    ...(new Set(ends.filter(Boolean)).size > 1 ? [{name: "TCO through", values: ends}] : []),
     ...(owed.some(Boolean) ? [row(OWED_LABEL, owed)] : []),
     ...(depreciation.some(Boolean) ? [asDetail(row(`${nonCash} in the TCO`, depreciation))] : []),
     ...(lastMonth.join() !== monthly.join() ? [asDetail(row(lastMonthName, lastMonth))] : [])

@@ -10,6 +10,7 @@ import {findBundledCapiVersion} from "../../inputs/scenario/platform.js";
 import {getCapacityLimitRow} from "../../model/base/context.js";
 import {formatForecastDate, isDueWithinOneMonth} from "../../model/base/forecast-dates.js";
 import {formatLimitUsage} from "../../model/base/limits.js";
+import {isOwnedPool} from "../../model/design/design.js";
 import {measureHosts} from "../../model/evaluation/host-usage.js";
 import {computeDeliveryDate, type MonthlyFleetSize, type OrderDeadline} from "../../model/fleet/projection.js";
 import {evaluateFleet} from "../../model/fleet/resolve-design.js";
@@ -25,7 +26,7 @@ import {getEtcdDiskTargets} from "../bom/prerequisites.js";
 import {listOutgrownPools, type OutgrownPool} from "./chosen-pools.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
-import {countMovedClusters} from "./migrations.js";
+import {countMovedClusters, mergesClusters} from "./migrations.js";
 import {rentsInstances, sumRentedAlongside} from "./orders/cloud-resources.js";
 import {describeOrder, describeReservation, sumCapacity, sumQuantity} from "./orders/describe.js";
 import type {HostCapacity} from "./orders/host-capacity.js";
@@ -33,7 +34,7 @@ import {isVmOnServer, type OrderItem} from "./orders/item.js";
 import {computePurchaseDeadline, waitForServers} from "./orders/ledger.js";
 import {listPendingItems} from "./orders/pending.js";
 import {findLastCoveredMonth, getOrder, isPurchase, listHeld, listPurchaseMonths} from "./orders/schedule.js";
-import {type CapacityShortage, getRunway} from "./runway.js";
+import {type CapacityShortage, getRunway, listMissingRegions} from "./runway.js";
 
 /** The kinds of action that an action plan can contain. "version" occurs only in files from earlier releases. */
 const actionPlanStepKinds = ["order", "reserve", "flags", "quota", "management-clusters", "limit", "version"] as const;
@@ -244,14 +245,16 @@ function scaleOutTasks(month: number, forecast: GrowthForecast): Task[] {
     places: growth.scenario.regions.length > 1 && added.map(({region}) => region),
     moved
   };
+  const isMerge = !added.length && mergesClusters(period, forecast);
+  const isNewRegion = !month && listMissingRegions(forecast).length > 0;
   return [
     {
       kind: "management-clusters",
-      id: added.length ? "management-clusters" : "move",
-      why: "management-clusters",
+      id: added.length ? "management-clusters" : isMerge ? "merge" : "move",
+      why: isMerge ? "merge" : isNewRegion ? "new-region" : "management-clusters",
       deadline: withoutLeadTime(fleet.date),
       params,
-      shortage: findPrevented(month, "management", forecast),
+      shortage: isNewRegion ? undefined : findPrevented(month, "management", forecast),
       note: moved ? "" : formatMessage(catalog, "reason/no-moves"),
       path: `growth.${month}.management.clusters`
     }
@@ -346,6 +349,7 @@ function orderTasks(month: number, forecast: GrowthForecast): Task[] {
     ...describeReservedGrowth(total, forecast.plan),
     grown: isSizedForGrowth(forecast.bomPlan) && forecast.plan.scenario.clusters,
     lasts: isSizedForGrowth(forecast.bomPlan) ? until : formatCoverage(forecast),
+    isChosen: plan.bill.some((line) => line.choice && !isOwnedPool(line)),
     fits: checkExistingHostCapacity(plan, catalog)?.fitsWithOneLost === true
   };
   const first = {...reservation, shortage: undefined, params: {...reservation.params, ...details}};
@@ -390,7 +394,7 @@ function poolTask(
   const isFull = ({plan}: GrowthForecastMonth) =>
     evaluateFleet(design, plan.scenario, catalog).violations.pools.some((pool) => pool.lineId === lineId);
   const {fleet} = months.slice(month).find(isFull) ?? (months[month] as GrowthForecastMonth);
-  const params = {name, from, to, clusters: fleet.clusters, date: formatForecastDate(fleet.date)};
+  const params = {name, from, to, date: formatForecastDate(fleet.date)};
   return {kind: "order", id: "pool-outgrown", deadline: withoutLeadTime(date), params, path: vcpuPathAt(month)};
 }
 

@@ -13,6 +13,7 @@ import type {GrowthForecast} from "./forecast.js";
 import {forecastGrowth} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 import {listPurchaseOrders} from "./next-order.js";
+import {addsHardware} from "./orders/item.js";
 import type {Order} from "./orders/schedule.js";
 import {listHeld} from "./orders/schedule.js";
 import {getRunway} from "./runway.js";
@@ -75,9 +76,11 @@ export function judgeBaselineOrder(
   const [cover, fail] = /^1 \w+$/.test(hardware) ? ["covers", "does not cover"] : ["cover", "do not cover"];
   const isShort = stock.isShort || shortage?.month === 0;
   const condition = !isShort && dependsOnVmSizes(forecast, own) ? " if you keep its VM sizes" : "";
+  const order = findNextOrder(forecast);
+  const isCommitment = !isShort && order?.month === 0 && !order.items.some(addsHardware);
   return {
     cover: `The baseline's ${hardware} ${isShort ? `${fail} this plan` : `${cover} this fleet ${span}`}${condition}.`,
-    next: describeMove(nextOrder, formatDeadline(findNextOrder(forecast)))
+    next: isCommitment ? "A commitment is due now." : describeMove(nextOrder, formatDeadline(order))
   };
 }
 

@@ -31,7 +31,7 @@ import {describeOrders} from "./next-order.js";
 import {sumCapacity, sumQuantity} from "./orders/describe.js";
 import {listPendingItems, listPendingOrders} from "./orders/pending.js";
 import {findLastCoveredMonth, getOrder, listPurchaseMonths} from "./orders/schedule.js";
-import {describeCeiling, findMixAtCapacity, getRunway} from "./runway.js";
+import {describeCeiling, findMixAtCapacity, getRunway, listMissingRegions} from "./runway.js";
 import {describeChangeSinceApproval} from "./since-approval.js";
 
 /** The summary of a forecast that the site and the CLI show first. */
@@ -223,7 +223,8 @@ function writeLead(forecast: GrowthForecast): string {
       first: managersComeFirst && management.clusters
     });
 
-  const sentences = [capacitySentence ?? formatMessage(catalog, "answer/endless"), upperFirst(managers)];
+  const capacity = describeMissingRegions(forecast) || (capacitySentence ?? formatMessage(catalog, "answer/endless"));
+  const sentences = [capacity, upperFirst(managers)];
   return (
     (managersComeFirst ? sentences.reverse() : sentences).join(" ") + formatMessage(catalog, "answer/rest", {hasHosts})
   );
@@ -310,11 +311,21 @@ export function describeCapacity(forecast: GrowthForecast, {initial} = getRunway
       })
     : formatMessage(catalog, "answer/endless");
   const fit = hosts && describeExistingHostCapacityCheck(hosts, forecast.plan, catalog);
-  return [fit, (!fit || ceiling?.clusters !== 0) && capacity].filter(Boolean).join(" ");
+  const missing = initial === getRunway(forecast).initial && describeMissingRegions(forecast);
+  return [fit, missing || ((!fit || ceiling?.clusters !== 0) && capacity)].filter(Boolean).join(" ");
+}
+
+/** Returns the sentence that replaces a capacity if a region lacks its management cluster, or else "". */
+export function describeMissingRegions(forecast: GrowthForecast): string {
+  const regions = listMissingRegions(forecast);
+  return regions.length ? formatMessage(forecast.catalog, "answer/missing-regions", {regions}) : "";
 }
 
 /** States how many clusters fit on what the user has or, in a new plan, on the first order. */
 export function describeSupportedFleet(forecast: GrowthForecast): string {
+  const missing = describeMissingRegions(forecast);
+  if (missing) return missing;
+
   const {clusters} = getRunway(forecast).initial.within();
   if (!clusters || clusters >= MAX_WORKLOAD_CLUSTERS) return "";
   const isOwned = forecast.stock.isBuilt || forecast.stock.hosts.length > 0;

@@ -16,6 +16,11 @@ export function countMovedClusters({start, moved}: Period, {current}: GrowthFore
   return moved + (installed ? countMoves(installed, current) : 0);
 }
 
+/** Returns whether a period gives up management clusters that the user has. */
+export function mergesClusters({start, plan}: Period, {current}: GrowthForecast): boolean {
+  return start === 0 && plan.management.clusters < (findInstalled(current)?.management.clusters ?? 0);
+}
+
 /** Describes each migration that a forecast cannot avoid, as a risk. */
 export function describeMigrations(forecast: GrowthForecast): string[] {
   const {periods, current, growth, catalog} = forecast;
@@ -28,7 +33,12 @@ export function describeMigrations(forecast: GrowthForecast): string[] {
     const before = listRemote(periods[index - 1]?.plan ?? findInstalled(current) ?? current);
     const regions = new Set(before.filter((name, position) => name && !listRemote(period.plan)[position]));
     const date = formatForecastDate(addMonths(growth.start, period.start));
-    return formatMessage(catalog, "migration", {moved, date, regions: [...regions]});
+    return formatMessage(catalog, "migration", {
+      moved,
+      date,
+      regions: [...regions],
+      isMerge: mergesClusters(period, forecast)
+    });
   });
 }
 

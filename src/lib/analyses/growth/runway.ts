@@ -1,7 +1,7 @@
 // Follows capacity through a forecast: how many workload clusters fit in each month, and when the fleet would outgrow
 // what has been ordered. Every search plans several fleets, so results are computed on first use and cached.
 
-import {greatest, sort} from "d3-array";
+import {difference, greatest, sort} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
 import {isSameData} from "../../common/engine/memoize-by-value.js";
 import {defineLazyProperties} from "../../common/engine/value.js";
@@ -142,6 +142,25 @@ function createRunway(forecast: GrowthForecast, keepsPools: boolean, hardware = 
     }
   };
   return defineLazyProperties(runway, {shortages: () => listThrough(months.length - 1)});
+}
+
+/**
+ * Lists the regions whose clusters the user's hardware cannot manage, because it has no management cluster there. Its
+ * capacity is then the few clusters that round to none in those regions, which is no use to a reader.
+ */
+export function listMissingRegions(forecast: GrowthForecast): string[] {
+  const {current} = forecast;
+  const installed = findInstalled(current);
+  if (!installed) return [];
+
+  const listRegions = ({design}: Plan) => listClusters(design).map(({region}) => region);
+  const missing = [...difference(listRegions(current), listRegions(installed))];
+  if (!missing.length) return [];
+
+  const {clusters, bottleneck} = getRunway(forecast).initial.within();
+  const {approved, regions} = current.scenario;
+  const fitted = Math.min(current.scenario.clusters, approved?.clusters[0] ?? regions.length);
+  return bottleneck?.kind === "management" && clusters < fitted ? missing : [];
 }
 
 /** Returns whether a later fleet is today's fleet scaled to another number of clusters. */

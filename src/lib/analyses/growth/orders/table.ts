@@ -89,7 +89,7 @@ function describeOpening({current, installed}: Ledger): OrderTable["opening"] {
   const isOwned = installed.length > 0;
   const planned = isOwned ? planInstalledNodes(current) : current;
   return {
-    label: isOwned ? "You have" : "Required today",
+    label: isOwned ? "You have" : current.scenario.lockHardware ? "Locked" : "Required today",
     isOwned,
     clusters: current.scenario.clusters,
     monthly: planned?.cost?.eachMonth.plan ?? 0,
