@@ -185,7 +185,7 @@ test("a discount returns with its cloud", async () => {
     ["Azure", "12"]
   ]) {
     await revealSection(page, "books");
-    await page.getByRole("button", {name: new RegExp(`^Use: ${cloud} \\(on`)}).click();
+    await page.getByRole("button", {name: `Use: ${cloud} (3-year commitment)`}).click();
     await page.getByText(`Applied: ${cloud}`).waitFor();
     await expect.poll(() => settingsInAddress(page).discountPercent).toBe(discount);
   }
