@@ -16,6 +16,7 @@ import {findInstalledDesign, listOwnedNodeGroups} from "../fleet/owned-pools.js"
 import {findRecordedDesign} from "../fleet/recorded-clusters.js";
 import {type ExistingNodeGroup, listExistingNodeGroups} from "../nodes/existing-nodes.js";
 import {scaleScenarioToClusterCount} from "../placement/fleet-scaling.js";
+import {findOwnedSetSize} from "../sizes/drive-bays.js";
 import {type Capacity, findCapacity} from "./capacity.js";
 import {findInstanceType} from "./hardware.js";
 import {getPlanOrigin} from "./origin.js";
@@ -71,16 +72,18 @@ export const listOwnedHosts = memoize((planned: Plan): RegionHosts[] => {
   const [required] = design.hosts;
   if (required?.kind === "servers") {
     const pricing = createPricingContext(scenario, getPlanOrigin(planned).catalog) as PricingContext;
+    // The guide's tier for today's fleet can lack the bucket that the drives were bought for.
+    const drivesPerSet = required.drivesPerSet || (findOwnedSetSize(scenario) ?? 0);
     return groups(listOwnedServers(scenario), ({region}) => region).flatMap(([region, owned]) => {
       const count = countOwnedServers(region, required.model, scenario);
       const others = listOtherServers(region, required.model, pricing);
       const total = count + sum(others, ({hosts}) => hosts);
       const withDrives = Math.min(
-        total * countSetsPerServer(required),
+        total * countSetsPerServer({drivesPerSet}),
         sum(owned, (servers) => servers.withDrives)
       );
       return total
-        ? {...required, region, count, others, withDrives, objectTB: sum(owned, ({objectTB}) => objectTB)}
+        ? {...required, region, count, others, withDrives, drivesPerSet, objectTB: sum(owned, ({objectTB}) => objectTB)}
         : [];
     });
   }
