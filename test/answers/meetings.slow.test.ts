@@ -20,8 +20,10 @@ import {describeTcoParts} from "../../src/lib/analyses/growth/tco-caption.js";
 import {USD} from "../../src/lib/common/text/currency.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {resizeRegion, toRows} from "../../src/lib/inputs/scenario/fleet/rows.js";
+import {createEqualRegions} from "../../src/lib/inputs/scenario/parse.js";
 import {planScenario} from "../sizing-properties/fleets.js";
 import {fleetOf} from "../support/fleet-tables.js";
+import {quickChecks, slowChecks} from "./statements.js";
 import {type OpenPlan, openPlan} from "./user.js";
 
 const TODAY = "2027-01-02";
@@ -208,4 +210,53 @@ describe("a what-if's reasons", () => {
     const input: ScenarioInput = {...fleetOf("a:80:3:5@West", "a:120:3:5@East"), growthPercent: 0};
     expect(await explain(input, {survive: "region"})).toContain("sized for 200 clusters but normally manages 120");
   });
+});
+
+test("an approval keeps the drives for a bucket that today's fleet does not have", () => {
+  const milestones = [
+    {date: "2027-02-01", clusters: 354},
+    {date: "2028-04-01", clusters: 708}
+  ];
+  const proposed = openPlan(
+    {
+      clusters: 354,
+      machines: 5_664,
+      mode: "milestones",
+      milestones,
+      provider: "vsphere",
+      hosts: "new",
+      basis: "larger"
+    },
+    TODAY
+  );
+  const approved = proposed.change(approvePlan(proposed.forecast()));
+  const listDrives = ({forecast}: OpenPlan) => approvePlan(forecast()).approved?.design.hosts;
+
+  expect(proposed.forecast().current.totals.objectTB.plan).toBe(0);
+  const [{count = 0, withDrives = 0} = {}] = listDrives(proposed) ?? [];
+  expect(withDrives).toBeGreaterThan(count);
+  expect(listDrives(approved)).toEqual(listDrives(proposed));
+  expect(approved.forecast().orders.filter(({month, upfront}) => month === 0 && upfront > 0)).toEqual([]);
+  expect(approved.forecast().money?.tco).toBeCloseTo(Number(proposed.forecast().money?.tco), -1);
+});
+
+test("--clusters scales the machines of a saved fleet that has the default number of clusters", async () => {
+  const {text} = await openPlan({clusters: 60, machines: 2_040}, TODAY).run("plan --clusters 90 --format json");
+  expect(JSON.parse(text).scenario.machines).toBe(3_060);
+});
+
+test("the other load's margin holds for the last month of the first order", async () => {
+  const plan = openPlan(
+    {
+      clusters: 61,
+      machines: 793,
+      provider: "vsphere",
+      ownHosts: {hosts: 6, cores: 32, memoryGiB: 512},
+      regions: createEqualRegions(2),
+      survive: "region",
+      sizedFor: "first-order"
+    },
+    "2027-08-30"
+  );
+  expect(await {...quickChecks, ...slowChecks}.otherLoad?.(plan)).toBeGreaterThan(0);
 });
