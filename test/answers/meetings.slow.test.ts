@@ -241,8 +241,8 @@ test("an approval keeps the drives for a bucket that today's fleet does not have
 });
 
 test("--clusters scales the machines of a saved fleet that has the default number of clusters", async () => {
-  const {text} = await openPlan({clusters: 60, machines: 2_040}, TODAY).run("plan --clusters 90 --format json");
-  expect(JSON.parse(text).scenario.machines).toBe(3_060);
+  const {output} = await openPlan({clusters: 60, machines: 2_040}, TODAY).run("plan --clusters 90 --format json");
+  expect(JSON.parse(output).scenario.machines).toBe(3_060);
 });
 
 test("the other load's margin holds for the last month of the first order", async () => {
