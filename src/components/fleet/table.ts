@@ -127,11 +127,11 @@ export function createFleetTable(apply: ScenarioChangeHandler, importList: (file
     table.classList.toggle("is-uniform", !scenario.classes.length && rows.length === 1);
   }
 
-  const footer = el("div", "row", add, el("small", "", HINT), shrinking);
+  const footer = el("div", "row", add, el("small", "", HINT));
   const element = el(
     "div",
     "fleet-table",
-    el("div", "fleet-tables", el("div", "", table, footer), subtotals),
+    el("div", "fleet-tables", el("div", "", table, footer, shrinking), subtotals),
     message,
     regionList
   );
