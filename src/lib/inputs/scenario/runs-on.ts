@@ -37,6 +37,12 @@ export function getInfrastructureOption(scenario: Scenario): InfrastructureOptio
   return found;
 }
 
+/** Returns whether a fleet of cluster profiles would have no control plane machines without them. */
+export const hasNoControlPlaneMachines = ({classes = [], workersIn, managedControlPlane}: ScenarioInput): boolean =>
+  classes.length > 0 &&
+  ((workersIn === allManaged.workersIn && managedControlPlane === true) ||
+    classes.every(({controlPlaneMachines}) => !controlPlaneMachines));
+
 /** Finds an infrastructure option by ID or name, such as "aks" or "Azure with AKS", or returns `undefined`. */
 export const findInfrastructureOptionByName = (text: string): InfrastructureOption | undefined =>
   infrastructureOptions.find(({id, name}) => findChoiceByIdOrLabel(text, [id, name]));

@@ -2,6 +2,7 @@
 
 import type {Region} from "./field-kinds.js";
 import type {ScenarioInput} from "./fields.js";
+import {hasNoControlPlaneMachines} from "./runs-on.js";
 
 /** An example scenario for one of the NKP scaling guide's scale tiers, from Small to Extreme. */
 export interface ScaleTierPreset {
@@ -93,7 +94,10 @@ const replacedFields: readonly string[] = [
  * custom region, if any. A multi-region preset keeps all current regions if at least two have custom names.
  */
 export function applyScenarioPreset(current: ScenarioInput, preset: ScenarioInput): ScenarioInput {
-  const retained = Object.fromEntries(Object.entries(current).filter(([key]) => !replacedFields.includes(key)));
+  const retained = {
+    ...Object.fromEntries(Object.entries(current).filter(([key]) => !replacedFields.includes(key))),
+    ...(hasNoControlPlaneMachines(current) && {controlPlaneMachines: 0})
+  };
   const customRegions = current.regions?.filter(({name}) => !threeRegions.some((region) => region.name === name)) ?? [];
   const [first] = customRegions;
 

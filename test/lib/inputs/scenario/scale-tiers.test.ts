@@ -46,6 +46,16 @@ describe("applying a scale tier preset", () => {
     });
   });
 
+  test.each([
+    ["EKS", {provider: "aws", workersIn: "managed-pools", managedControlPlane: true}, 3, 0],
+    ["hosted control planes", {hostedControlPlanes: "kamaji"}, 0, 0],
+    ["self-managed control planes", {provider: "aws"}, 3, undefined]
+  ] as const)("keeps %s when it replaces a fleet table", (_name, settings, controlPlaneMachines, expected) => {
+    const classes = [{name: "Stores", clusters: 9, controlPlaneMachines, workers: 2, machineDeployments: 1}];
+    const applied = applyScenarioPreset({...settings, classes}, getPreset("large"));
+    expect(applied).toEqual({...settings, ...getPreset("large"), controlPlaneMachines: expected});
+  });
+
   test("replaces all settings of the previous preset", () => {
     expect(applyScenarioPreset(getPreset("xl"), getPreset("small"))).toEqual(getPreset("small"));
   });
