@@ -17,6 +17,14 @@ const telco: ScenarioInput = {...referenceCases.telco().input, start: "2027-01-0
 const open = (changes: ScenarioInput = {}) => new ScenarioStore(catalog, {...telco, ...changes});
 const readProfiles = ({value}: ScenarioStore) => formatClusterProfiles(value.classes ?? []);
 
+/** Returns the store of the tab's next page, which shares no objects with this one. */
+function reload(store: ScenarioStore): ScenarioStore {
+  store.settle();
+  const next = new ScenarioStore(catalog, structuredClone(store.value), structuredClone(store.baseline));
+  next.resume(JSON.parse(JSON.stringify(store.history)));
+  return next;
+}
+
 function readChip({value}: ScenarioStore): string {
   const scenario = completeScenario(value, catalog);
   return describeGrowth(scenario, findTarget(scenario, getTodayIsoDate()));
@@ -45,6 +53,31 @@ describe("the sliders", () => {
     const next = new ScenarioStore(catalog, first.value, first.baseline);
     next.set({clusters: 940});
     expect(readProfiles(next)).toBe("edge:900:3:0:1,core:40:3:57:1");
+  });
+
+  test("find it in the history after both sliders have moved", () => {
+    const first = open();
+    for (const changes of [{clusters: 77}, {machines: 431}, {clusters: 132}]) first.set(changes);
+    const rows = readProfiles(first);
+    first.set({clusters: 11});
+
+    const next = reload(first);
+    next.set({headroomPercent: 30});
+    next.set({clusters: 132});
+    expect(readProfiles(next)).toBe(rows);
+  });
+
+  test("keep the entered machines per cluster of two numbers, until another fleet is entered", () => {
+    const first = new ScenarioStore(catalog, {clusters: 420, machines: 7_500});
+    for (const changes of [{machines: 10_620}, {clusters: 310, machines: 7_839}, {headroomPercent: 30}])
+      first.set(changes);
+    const next = reload(first);
+    expect(next.machinesPerCluster).toBe(10_620 / 420);
+
+    next.replace({clusters: 4, machines: 101}, "Opened a file.");
+    expect(next.machinesPerCluster).toBe(25.25);
+    next.undo();
+    expect(next.machinesPerCluster).toBe(10_620 / 420);
   });
 
   test("start from a mix that the user edited", () => {

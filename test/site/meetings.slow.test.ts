@@ -11,6 +11,7 @@ test.each([
   "Bank; growth-model linear; check reverse",
   "Bank; page BOM; clusters 800; back; page BOM; undo; check start",
   "Retailer; add-row; machines 20000; check reverse-later",
+  "Bank; machines 10620; clusters 310; check reverse-later",
   "Bank; method NKP guide; clusters 525; approve"
 ])("%s", async (script) => {
   await replay(script);

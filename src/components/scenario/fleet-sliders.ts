@@ -4,7 +4,7 @@ import {range as listSteps, sort} from "d3-array";
 import {formatToAboutThreeDigits} from "../../lib/common/text/format.js";
 import {type FieldKey, type Scenario, type ScenarioInput, scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import {resizeProfiles, withWorkersOf} from "../../lib/inputs/scenario/fleet/resize-profiles.js";
-import {withoutFleetSize} from "../../lib/inputs/scenario/machine-ratio.js";
+import {countMachines, withoutFleetSize} from "../../lib/inputs/scenario/machine-ratio.js";
 import {sumClustersAndMachinesInProfiles} from "../../lib/inputs/scenario/parse.js";
 import {completeScenario, getDefaultMachineCount} from "../../lib/inputs/scenario/scenario.js";
 import type {FleetSize} from "../../lib/model/fleet/projection.js";
@@ -48,10 +48,7 @@ const measureProfiles = (mix: FleetSize["classes"], clusters?: number, machines?
 export function createFleetSliders(store: ScenarioStore, editField: (key: FieldKey) => void): FleetSliders {
   const {catalog} = store;
   let isLinked = true;
-  /**
-   * The scenario whose machines-per-cluster ratio is preserved when the cluster slider also scales the machine count.
-   * It stays fixed while that slider moves, so that rounding errors do not accumulate.
-   */
+  /** The scenario before the cluster slider moved. A fixed machine count returns to it if more clusters raised it. */
   let anchor = completeScenario(store.value, catalog);
   let isScaling = false;
 
@@ -62,8 +59,8 @@ export function createFleetSliders(store: ScenarioStore, editField: (key: FieldK
     if (anchor.classes.length) return {clusters: value, ...(!isLinked && {machines: anchor.machines})};
 
     const count = value ?? scenarioFields.clusters.default;
-    const scaled = isLinked ? Math.round((count * anchor.machines) / anchor.clusters) : anchor.machines;
-    const total = Math.min(scenarioFields.machines.max, Math.max(count, scaled));
+    const scaled = isLinked ? countMachines(count, store.machinesPerCluster) : anchor.machines;
+    const total = Math.max(count, scaled);
     return {clusters: value, machines: total === getDefaultMachineCount(count, catalog) ? undefined : total};
   }
 

@@ -22,15 +22,18 @@ interface KeptValue {
 /** What changed when each choice was left, by control and choice. */
 export type KeptValues = Readonly<Record<string, readonly KeptValue[]>>;
 
-/** Records what a control changed when it left its previous choice. */
+/** Records what a control set when it left its previous choice. Going back may reset a value that it set without a change. */
 export function keepValues(
   kept: KeptValues,
   {control, value, read}: ControlChoice,
+  changes: ScenarioChanges,
   before: ScenarioInput,
   after: ScenarioInput
 ): KeptValues {
   const {[`${control}/${value}`]: _restored, ...others} = kept;
-  const changed = listChangedKeys(before, after).map((key) => ({key, before: before[key], after: after[key]}));
+  const changed = fieldKeys
+    .filter((key) => key in changes || !isSameData(before[key], after[key]))
+    .map((key) => ({key, before: before[key], after: after[key]}));
   return {...others, [`${control}/${read(before)}`]: changed};
 }
 

@@ -21,7 +21,7 @@ import {
 import {followProfiles} from "../../lib/model/fleet/growth-target.js";
 import type {ControlChoice, KeptValues} from "./kept-values.js";
 import {findKeptValues, keepValues} from "./kept-values.js";
-import {ProfileMix} from "./profile-mix.js";
+import {type EnteredFleet, ProfileMix} from "./profile-mix.js";
 import {findSetupChanges} from "./setup.js";
 import {getTodayIsoDate} from "./today.js";
 
@@ -30,6 +30,7 @@ export type {ScenarioChanges};
 /** The workbook at one point of its history. */
 export interface UndoStep extends Workbook {
   readonly kept: KeptValues;
+  readonly entered: EnteredFleet;
   /** Counts the links that the tab has opened. Each has its own page parameters, such as the memo's rationale. */
   readonly link: number;
 }
@@ -71,7 +72,7 @@ export class ScenarioStore {
   readonly catalog: Catalog;
   #state: UndoStep;
   #committed: UndoStep;
-  readonly #mix = new ProfileMix();
+  readonly #mix: ProfileMix;
   #isSettled = true;
   /** Runs only during a drag. */
   #timer: NodeJS.Timeout | undefined;
@@ -81,9 +82,9 @@ export class ScenarioStore {
 
   constructor(catalog: Catalog, value: ScenarioInput, baseline = value, options: readonly SavedOption[] = []) {
     this.catalog = catalog;
-    this.#state = {value, baseline, options, kept: {}, link: 0};
+    this.#mix = new ProfileMix(catalog);
+    this.#state = {value, baseline, options, kept: {}, entered: this.#mix.follow(value, baseline), link: 0};
     this.#committed = this.#state;
-    this.#mix.follow(value, baseline);
   }
 
   get value(): ScenarioInput {
@@ -105,6 +106,12 @@ export class ScenarioStore {
   /** Returns the cluster profiles as the user entered them, before any slider scaled them. */
   get mix(): readonly ClusterProfile[] {
     return this.#mix.profiles;
+  }
+
+  /** Returns the machines per cluster that the user entered, before any slider rounded them. */
+  get machinesPerCluster(): number {
+    const {clusters, machines} = {...completeScenario(this.value, this.catalog), ...this.#state.entered};
+    return Number(machines) / Number(clusters);
   }
 
   get isSettled(): boolean {
@@ -143,7 +150,7 @@ export class ScenarioStore {
     const setup = findSetupChanges(this.value, value, this.baseline);
     const checked = setup && this.#check({...this.baseline, ...setup});
     const baseline = checked && !checked.problem && (this.#differ(checked.input, value) ? checked.input : value);
-    const kept = choice && keepValues(this.#state.kept, choice, this.value, value);
+    const kept = choice && keepValues(this.#state.kept, choice, changes, this.value, value);
     this.#edit({value, ...(baseline && {baseline}), ...(kept && {kept})}, message);
   }
 
@@ -203,7 +210,11 @@ export class ScenarioStore {
   replace(next: ScenarioChanges, message = "", {baseline, options = this.options}: Replacements = {}): void {
     const value = this.#accept(next);
     const other = baseline === next ? value : baseline ? this.#check(baseline).input : this.baseline;
-    if (value && other) this.#edit({value, baseline: other, options, kept: {}}, message);
+    if (!value || !other) return;
+
+    // Another fleet's counts may match the entered ones by chance.
+    const entered = value.classes?.length ? this.#state.entered : {};
+    this.#edit({value, baseline: other, options, kept: {}, entered}, message);
   }
 
   /** Completes a pending scenario change: records an undo step and fires the "settle" event now. */
@@ -234,24 +245,22 @@ export class ScenarioStore {
   /** Continues the history of the tab's previous page. If this page opened another workbook, that is one more step. */
   resume({past, present, future}: UndoHistory): void {
     const isNew = this.#isStep(present, this.#state);
-    const {kept, options, link} = present;
+    const {kept, entered, options, link} = present;
     this.#past = isNew ? [...past, present] : [...past];
     this.#future = isNew ? [] : [...future];
-    this.#state = {...this.#state, ...(isNew ? {link: link + 1} : {kept, options, link})};
+    this.#state = {...this.#state, ...(isNew ? {link: link + 1} : {kept, entered, options, link})};
     this.#committed = this.#state;
-    // Only the history knows the rows as they were entered, if a slider has scaled them since.
-    if (!isNew) for (const {value, baseline} of [...past, this.#state]) this.#mix.follow(value, baseline);
+    this.#mix.restore(this.value, this.#state.entered);
   }
 
   /** Replaces the scenario and the baseline that the page was opened with. It is not an undo step. */
   reopen(value: ScenarioInput, baseline: ScenarioInput): void {
-    this.#state = {...this.#state, value, baseline};
+    this.#state = {...this.#state, value, baseline, entered: this.#mix.follow(value, baseline)};
     this.#committed = this.#state;
     // An earlier release's link looks like another workbook until it is migrated, even on a reload.
     const previous = this.#past.at(-1);
     if (previous && !this.#isStep(previous, this.#state)) this.#past.pop();
 
-    this.#mix.follow(value, baseline);
     for (const event of ["change", "baseline", "settle", "commit"] as const) this.#emit(event);
   }
 
@@ -273,7 +282,7 @@ export class ScenarioStore {
 
     const {catalog} = this;
     if (typeof changes.to === "number" && !("profileGrowth" in changes))
-      return {...next, ...this.#mix.retarget(this.value, changes.to, catalog)};
+      return {...next, ...this.#mix.retarget(this.value, changes.to)};
 
     const after = completeScenario(this.#check(next).input, catalog);
     const to = followProfiles(completeScenario(this.value, catalog), after, getTodayIsoDate());
@@ -329,7 +338,9 @@ export class ScenarioStore {
     const isOwnStep = Boolean(message) || !parts.value;
     if (isOwnStep) this.settle();
 
-    const next = {...this.#state, ...parts};
+    if (parts.entered) this.#mix.restore(this.value, parts.entered);
+    const edited = {...this.#state, ...parts};
+    const next = {...edited, entered: this.#mix.follow(edited.value, edited.baseline)};
     const canUndo = Boolean(message) && this.#isStep(this.#state, next);
     this.#show(next);
     this.notify(message, canUndo);
@@ -343,6 +354,7 @@ export class ScenarioStore {
 
     to.push(this.#state);
     this.#committed = next;
+    this.#mix.restore(next.value, next.entered);
     this.#show(next);
     this.notify("");
     this.#finish();
@@ -367,7 +379,6 @@ export class ScenarioStore {
   #show(next: UndoStep): void {
     const {value, baseline, options} = this.#state;
     this.#state = next;
-    this.#mix.follow(next.value, next.baseline);
 
     if (next.value !== value) {
       this.#isSettled = false;

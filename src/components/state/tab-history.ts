@@ -18,13 +18,15 @@ interface StoredHistory {
   readonly parameters: Readonly<Record<number, string>>;
 }
 
+/** Increase it when an undo step gets other parts. */
+const FORMAT = 2;
 /** This leaves most of the session storage to cached results, and keeps each write short. */
 const MAX_LENGTH = 500_000;
 
 /** Gives a new page's store the tab's history, and stores every later step. */
 export function resumeTabHistory(store: ScenarioStore): void {
   // Steps hold settings without their defaults, which mean something else to another release.
-  const version = `${CURRENT_DEFAULTS_VERSION}/${store.catalog.version}`;
+  const version = `${FORMAT}/${CURRENT_DEFAULTS_VERSION}/${store.catalog.version}`;
   const parameters = restore(store, version);
   let {link} = store.history.present;
 
