@@ -140,12 +140,17 @@ function chooseWithinScope(
   approved: readonly InstanceTypeRow[],
   choose: (scope: OfferScope) => InstanceChoice
 ): InstanceChoice {
-  const cheapest = choose({unlisted: approved.map(({family}) => family)});
+  const isApproved = ({instance}: Pick<InstanceTypeRow, "instance">) =>
+    approved.some((type) => type.instance === instance);
+  const related = choose({unlisted: approved.map(({family}) => family)});
+  // Other sizes of an unlisted family were not available before the approval either.
+  const isOtherSize = approved.length > 0 && related.selection && !isApproved(related.selection.plan.candidate);
+  const cheapest = isOtherSize ? choose({unlisted: []}) : related;
   if (!cheapest.selection) return choose({unlisted: "all"});
 
   const {candidate} = cheapest.selection.plan;
   const rival = approved.find((type) => isSameSize(type, candidate));
-  if (!rival || approved.some(({instance}) => instance === candidate.instance)) return cheapest;
+  if (!rival || isApproved(candidate)) return cheapest;
 
   const kept = choose({onlyFamily: rival.family});
   return kept.selection?.plan.candidate.instance === rival.instance ? kept : cheapest;

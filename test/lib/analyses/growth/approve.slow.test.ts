@@ -46,6 +46,17 @@ describe("an approval", () => {
     expect(getTco(approve(approved))).toBeCloseTo(getTco(input), 0);
   });
 
+  test("of an instance type that its region does not list keeps the TCO of a larger one", () => {
+    const input: ScenarioInput = {
+      clusters: 450,
+      provider: "aws",
+      regions: [{name: "eu-north-1", share: 1}],
+      pools: ["control-plane=3:m6a.xlarge"],
+      sizedFor: "first-order"
+    };
+    expect(getTco(approve(input))).toBeCloseTo(getTco(input), 0);
+  });
+
   test.each<[string, ScenarioInput]>([
     ["without a region", {regions: [{name: "Dublin", share: 1}], survive: "none"}],
     ["on existing hosts", {hosts: "existing"}],
