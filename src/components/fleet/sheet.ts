@@ -82,6 +82,10 @@ export const getFleetSheet = memoize((store: ScenarioStore): FleetSheet => {
 
   title.tabIndex = -1;
   element.addEventListener("keydown", ({key}) => key === "Escape" && close());
+  // Messages appear above the sheet, so that they cover none of its cells.
+  new ResizeObserver(() =>
+    document.querySelector<HTMLElement>(".toast")?.style.setProperty("--sheet-height", `${element.offsetHeight}px`)
+  ).observe(element);
   store.on("change", show);
   store.on("settle", showResult);
   document.querySelector("main")?.after(element);

@@ -1,6 +1,7 @@
 // Sums up a plan in one line, for the dialog and the sheet that edit its fleet.
 
 import {formatMachineCount, sumBomLines} from "../../lib/analyses/bom/groups.js";
+import {hasPaidHardware} from "../../lib/analyses/bom/upfront.js";
 import {formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {formatNumber} from "../../lib/common/text/format.js";
 import {describeProblemForLead} from "../../lib/notices/summary.js";
@@ -15,7 +16,9 @@ export function formatPlanLine(live: PlanRenderContext): string {
   const {lines} = buildBomInCurrency(live, live.currency);
   const {vcpu, upfront, monthly} = sumBomLines(lines);
   const format = (amount: number) => formatCurrencyAmount(amount, live.currency);
-  const cost = `${upfront ? `${format(upfront)} upfront and ` : ""}${format(monthly)}/month`;
+  // Only the forecast subtracts what the user has or approved.
+  const isDue = upfront > 0 && !hasPaidHardware(live.plan.scenario);
+  const cost = `${isDue ? `${format(upfront)} upfront and ` : ""}${format(monthly)}/month`;
   const {clusters} = live.plan.management;
   const count = clusters > 1 ? `${clusters} management clusters, ` : "";
   return `${count}${formatMachineCount(lines)}, ${formatNumber(vcpu)} vCPU, ${cost}`;
