@@ -26,6 +26,13 @@ test.each(["Bank; approve; remove-region 1", "Retailer; approve; hardware Existi
   }
 );
 
+test("after an approval, the fleet table is clear of its message, and asks for no second payment", async () => {
+  const meeting = await replay("Retailer; add-row; approve; remove-row Remove group-2");
+  await meeting.page.getByRole("button", {name: "Fleet table", exact: true}).click();
+  const result = meeting.find(".fleet-sheet .result", "/month");
+  expect(await result.innerText()).not.toContain("upfront");
+});
+
 test("a chosen layout is still named after it becomes the baseline", async () => {
   await replay("Insurer; layout Regional; pin; check leftovers");
 });
@@ -42,6 +49,15 @@ describe("chosen hardware", () => {
     expect((await meeting.lookAtTop()).figures.tco).toBeLessThan(Number(meeting.now.figures.tco));
     await meeting.reveal("#bill");
     for (const control of controls) expect(await control.isDisabled()).toBe(false);
+  });
+
+  test("stays on another hypervisor, which may need more of it", async () => {
+    const meeting = await replay("Retailer; lock; page Overview; provider openstack");
+    const [, needed] = /VMs need (\d+) servers including spares, not 5/.exec(meeting.now.lead) ?? [];
+    expect(Number(needed)).toBeGreaterThan(5);
+
+    await meeting.find(".pool-alert button", "Unlock").click();
+    expect((await meeting.lookAtTop()).lead).not.toContain("cannot be built");
   });
 
   test.each([

@@ -38,7 +38,13 @@ export function checkScreen(meeting: Meeting, {keepsFigures, navigates, setsBase
 
   // Chosen hardware may be too small for a larger load, but a preset or an offer should give a plan that works.
   const breaks = /cannot be built/.test(now.lead) && !/cannot be built/.test(before.lead);
-  meeting.report("cannot be built", breaks && /^(tier|hardware|provider|layout|offer) /.test(step) && now.lead);
+  // Another hypervisor's overhead is such a load, as long as the page names the servers as the user's choice.
+  const outgrowsServers =
+    step.startsWith("provider ") &&
+    /chosen servers are not enough/.test(now.lead) &&
+    /locked|You chose/.test(now.alert);
+  const isChoice = /^(tier|hardware|provider|layout|offer) /.test(step);
+  meeting.report("cannot be built", breaks && isChoice && !outgrowsServers && now.lead);
 }
 
 function describeLostOrder(screen: Screen): string | false {
