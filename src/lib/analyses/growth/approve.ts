@@ -18,6 +18,7 @@ import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {addMonths} from "../../model/base/forecast-dates.js";
 import {countClustersIn} from "../../model/base/region-profiles.js";
 import {HYPERVISOR_LICENSE_NAME} from "../../model/cost/licenses.js";
+import {getHardwareKind} from "../../model/cost/paid-prices.js";
 import {findServerModel, type RegionHosts} from "../../model/design/hosts.js";
 import {resolveForecastInputs} from "../../model/fleet/projection.js";
 import {recordPools} from "../../model/fleet/recorded-design.js";
@@ -32,8 +33,8 @@ import {hasLeadTime} from "./orders/ledger.js";
 import {getFirstOrder, listPendingOrders} from "./orders/pending.js";
 import {listOneTimeCostItems} from "./orders/prepaid-items.js";
 import {listHeld, listOrders} from "./orders/schedule.js";
-import {listDeferredCosts, listOneTimePrepayments, ONE_TIME_FAMILY} from "./owned-lots.js";
-import {roundToNearestCent} from "./prepayments.js";
+import {listDeferredCosts, listOneTimePrepayments, listUnusedLots, ONE_TIME_FAMILY} from "./owned-lots.js";
+import {type Lot, roundToNearestCent} from "./prepayments.js";
 
 /** Returns the changes that approve every order that is due now. The record includes whatever the user already had. */
 export function approvePlan(forecast: GrowthForecast): ScenarioInput {
@@ -82,6 +83,8 @@ function recordApproval(forecast: GrowthForecast, last: number): Approval {
   }));
   const ownedBefore = getOwnedHardware(growth.scenario);
   const {clusters, globalTier} = recordPools(design);
+  const hosts = design.hosts.flatMap((each) => [recordHosts(each, forecast, last), ...recordOtherServers(each)]);
+  const unused = listUnusedLots(forecast.stock.hosts, growth);
 
   return {
     date: growth.today,
@@ -103,9 +106,9 @@ function recordApproval(forecast: GrowthForecast, last: number): Approval {
         pools
       })),
       globalTier,
-      hosts: design.hosts.flatMap((hosts) => [recordHosts(hosts, forecast, last), ...recordOtherServers(hosts)]),
+      hosts: [...hosts, ...listIdleHosts(ownedBefore?.hosts ?? [], hosts, unused)],
       ...(findServerModel(design.hosts) !== undefined && {hostList: getHostListKey(growth.scenario.ownHosts)}),
-      prepaid: recordPrepayments(forecast, last)
+      prepaid: recordPrepayments(forecast, [...(forecast.heldLots[last] ?? []), ...unused])
     },
     ...(ownedBefore && {ownedBefore}),
     ...(growth.scenario.approved && {earlier: listApprovals(growth.scenario.approved).slice(-MAX_EARLIER_APPROVALS)})
@@ -158,8 +161,18 @@ function recordOtherServers(hosts: RegionHosts): OwnedHosts[] {
   return kind === "servers" ? (hosts.others ?? []).map(({model, hosts: count}) => ({kind, region, model, count})) : [];
 }
 
-function recordPrepayments({heldLots, growth, current}: GrowthForecast, month: number): Prepayment[] {
-  const held = heldLots[month] ?? [];
+/** Lists the servers of an earlier approval that this one does not use. They are paid for, so they stay in the record. */
+function listIdleHosts(owned: readonly OwnedHosts[], used: readonly OwnedHosts[], lots: readonly Lot[]): OwnedHosts[] {
+  const getKind = ({region, model}: OwnedHosts) => getHardwareKind("hosts", region, model);
+  return owned.filter(
+    (hosts) =>
+      hosts.count &&
+      lots.some(({kind}) => kind === getKind(hosts)) &&
+      !used.some((other) => other.kind === hosts.kind && getKind(other) === getKind(hosts))
+  );
+}
+
+function recordPrepayments({growth, current}: GrowthForecast, held: readonly Lot[]): Prepayment[] {
   const lots = held.map(({kind, region, family, units, upfrontPerUnit, monthlyPerUnit, termMonths, starts}) => ({
     kind,
     region,

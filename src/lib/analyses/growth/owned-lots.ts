@@ -3,7 +3,7 @@
 import {rollup, sum} from "d3-array";
 import {isSameData} from "../../common/engine/memoize-by-value.js";
 import type {DeferredCost} from "../../inputs/scenario/approval.js";
-import {getOwnedHardware, type Prepayment} from "../../inputs/scenario/approval.js";
+import {getOwnedHardware, listHostsInUse, type Prepayment} from "../../inputs/scenario/approval.js";
 import {getHostListKey} from "../../inputs/scenario/field-kinds.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
@@ -114,7 +114,7 @@ export function listDeferredCosts({scenario, start}: GrowthForecastInputs): read
   const {approved, regions, hosts} = scenario;
   if (!approved?.deferred || getOwnedHardware(scenario) !== approved.design) return [];
 
-  const isInUse = approved.design.hosts.every(
+  const isInUse = listHostsInUse(approved.design).every(
     ({kind, region}) =>
       regions.some(({name}) => name === region) &&
       getRegionPriceBookId(region, scenario) === "onprem" &&

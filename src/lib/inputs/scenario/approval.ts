@@ -178,6 +178,12 @@ export const formatApprovalDate = ({date, isUndated}: Approval): string =>
 export const listApprovedItems = (approval: Approval | null): ApprovedItem[] =>
   approval ? [approval, ...(approval.earlier ?? [])].flatMap(({order}) => order) : [];
 
+/** Lists the hosts that an approved design runs on. They come before any that are left from an earlier approval. */
+export function listHostsInUse({hosts, clusters}: OwnedHardware): OwnedHosts[] {
+  const regions = clusters.flatMap(({region, priceBook = "onprem"}) => (priceBook === "onprem" ? region : []));
+  return hosts.filter(({kind, region}) => kind === hosts[0]?.kind && regions.includes(region));
+}
+
 export const NO_HARDWARE: OwnedHardware = {clusters: [], globalTier: [], hosts: [], prepaid: []};
 
 /** The numbers of hard drives that fill a server's bays exactly, so that it can take more sets if the data outgrows one. */

@@ -2,6 +2,7 @@
 
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ApprovedRegion} from "../../inputs/scenario/approval.js";
+import {listHostsInUse} from "../../inputs/scenario/approval.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {countClusters} from "../../inputs/scenario/fleet/profiles.js";
 import {scaleClusterProfiles} from "../../inputs/scenario/fleet/resize-profiles.js";
@@ -17,7 +18,7 @@ import {findCalendarEnd, resolveGrowth} from "./calendar.js";
 export function listOutgrownPeaks(scenario: Scenario, catalog: Catalog): number[] {
   const {approved, owned, pools, clusters} = scenario;
   if (approved?.periodsFrom === undefined || owned || pools.length) return [];
-  if (!approved.design.hosts.some(({kind}) => kind !== "reserved")) return [];
+  if (!listHostsInUse(approved.design).some(({kind}) => kind !== "reserved")) return [];
 
   const {periodsFrom, clusters: forecast} = approved;
   const horizon = forecast.length - 1;

@@ -61,8 +61,10 @@ describe("an approval", () => {
     ["without a region", {regions: [{name: "Dublin", share: 1}], survive: "none"}],
     ["on existing hosts", {hosts: "existing"}],
     ["in a cloud", {provider: "aws"}]
-  ])("keeps its servers in the TCO of a what-if %s", (_, changes) => {
-    expect(forecast({...approve(bank), ...changes}).money?.earlierPurchases).toBe(forecast(bank).money?.atStart);
+  ])("keeps its servers in the TCO of a what-if %s, even if that is approved", (_, changes) => {
+    const whatIf = {...approve(bank), ...changes};
+    expect(forecast(whatIf).money?.earlierPurchases).toBe(forecast(bank).money?.atStart);
+    expect(getTco(approve(whatIf))).toBeCloseTo(getTco(whatIf), 0);
   });
 
   test("orders more of its model, and offers one that saves over 5%", () => {
