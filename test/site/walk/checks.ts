@@ -41,7 +41,7 @@ export function checkScreen(meeting: Meeting, {keepsFigures, navigates, setsBase
   // Another hypervisor's overhead is such a load, as long as the page names the servers as the user's choice.
   const outgrowsServers =
     step.startsWith("provider ") &&
-    /chosen servers are not enough/.test(now.lead) &&
+    /chosen servers .*are not enough/.test(now.lead) &&
     /locked|You chose/.test(now.alert);
   const isChoice = /^(tier|hardware|provider|layout|offer) /.test(step);
   meeting.report("cannot be built", breaks && isChoice && !outgrowsServers && now.lead);
