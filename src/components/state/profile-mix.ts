@@ -65,6 +65,8 @@ export class ProfileMix {
         ({classes = []}) => classes === this.#sources.get(current) || isResizedFrom(classes, current)
       ) ?? input;
     const {classes = []} = source;
+    if (classes === current) return input;
+
     const {profileGrowth, environments} = classes.length === current.length ? input : source;
     return {classes, profileGrowth, environments};
   }
