@@ -56,7 +56,11 @@ export function readScreen() {
     for (const delta of value.querySelectorAll(".delta")) delta.remove();
     if (key) figures[key] ??= toNumber(value.textContent);
   }
-  const inBomHeadline = {vcpu: /([\d,]+) vCPU/, upfront: /\(CapEx\): \D*([\d,]+)/, monthly: /\(OpEx\): \D*([\d,]+)/};
+  const inBomHeadline = {
+    vcpu: /(?<!× |[\d,])([\d,]+) vCPU/,
+    upfront: /\(CapEx\): \D*([\d,]+)/,
+    monthly: /\(OpEx\): \D*([\d,]+)/
+  };
   for (const [key, pattern] of Object.entries(inBomHeadline)) {
     const found = location.pathname.includes("bill") && text("h1, .lead").match(pattern);
     if (found) figures[key] = toNumber(found[1]);
