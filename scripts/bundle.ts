@@ -6,6 +6,7 @@ import {build, type Plugin, transform} from "esbuild";
 import {
   loadBuiltInConfigTables,
   loadBuiltInHealthCheckTables,
+  loadBuiltInPlaces,
   loadBuiltInPriceBook,
   loadBuiltInTables,
   readHelpTemplate
@@ -53,6 +54,7 @@ export async function bundleCli(folder: string, {minify = false} = {}): Promise<
   const tables = {
     catalog,
     others,
+    places: loadBuiltInPlaces(),
     verify: loadBuiltInHealthCheckTables(catalog),
     config: loadBuiltInConfigTables({catalog, ...others})
   };
@@ -87,9 +89,12 @@ async function convertToCommonJs(module: string, minify: boolean): Promise<strin
  */
 export async function bundleLibrary(outfile: string): Promise<string[]> {
   const tables = await import("../src/data/embedded-tables.js");
-  const exported = (["catalog", "books"] as const).map(
-    (name) => `export const ${name} = JSON.parse(${JSON.stringify(JSON.stringify(tables[name]))});`
-  );
+  const embed = (table: object) => `JSON.parse(${JSON.stringify(JSON.stringify(table))})`;
+  const exported = [
+    `export const catalog = ${embed(tables.catalog)};`,
+    `export const books = ${embed(tables.books)};`,
+    `export const loadPlaces = () => ${embed(tables.loadPlaces())};`
+  ];
   const embeddedTables: Plugin = {
     name: "embedded-tables",
     setup: ({onLoad}) => onLoad({filter: /embedded-tables\.ts$/}, () => ({contents: exported.join("\n")}))

@@ -26,6 +26,7 @@ const dataFileNames: Record<Exclude<keyof DataFiles, `prices/${string}`> | "pric
   lists: true,
   operations: true,
   orders: true,
+  places: true,
   "prices/[book]": true,
   reference: true,
   "scale-tiers": true,

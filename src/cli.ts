@@ -9,6 +9,7 @@ import {runCliCommand} from "./cli/run.js";
 import {
   loadBuiltInConfigTables,
   loadBuiltInHealthCheckTables,
+  loadBuiltInPlaces,
   loadBuiltInPriceBook,
   loadBuiltInTables,
   readHelpTemplate
@@ -51,6 +52,7 @@ async function main(args: readonly string[]): Promise<void> {
     readTable: (file, form) => readCsvOrSpreadsheetFile(resolveInputPath(file), form),
     readManifests: (path) => readManifestFolder(resolveInputPath(path)),
     book: loadBuiltInPriceBook,
+    loadPlaces: loadBuiltInPlaces,
     priceList: async (cloud) => (await import("./system/price-lists.js")).cloudPricingApiClients[cloud],
     loadHealthCheckTables: () => loadBuiltInHealthCheckTables(catalog),
     loadOperationsTables: () => tables.operations,

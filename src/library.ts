@@ -1,8 +1,9 @@
 // Defines the public API of the Headroom package, which plans a fleet with the built-in tables and price books.
 
-import {books, catalog} from "./data/embedded-tables.js";
+import {books, catalog, loadPlaces} from "./data/embedded-tables.js";
 import {explainJsonPath} from "./lib/analyses/explain/json-paths.js";
 import {explainPlanOrFailureValue} from "./lib/analyses/failure/failure.js";
+import type {LinkRow, RegionRow} from "./lib/analyses/regions/rows.js";
 import {defaultSimulationSettings} from "./lib/analyses/risk/parameters.js";
 import {type LimitRisk, simulateCostPercentiles, simulatePlanRisk} from "./lib/analyses/risk/risk.js";
 import type {Chance, Summary} from "./lib/analyses/risk/summary.js";
@@ -10,6 +11,7 @@ import {copyLazily} from "./lib/common/engine/lazy-copy.js";
 import {memoize} from "./lib/common/engine/memoize.js";
 import {isObject, withErrorPrefix} from "./lib/common/text/parse.js";
 import {withPriceBooks} from "./lib/inputs/catalog/catalog-prices.js";
+import {createPlaceFinder} from "./lib/inputs/catalog/gazetteer.js";
 import {type PriceBookId, priceBookIds} from "./lib/inputs/catalog/price-books.js";
 import type {Catalog} from "./lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "./lib/inputs/scenario/fields.js";
@@ -31,6 +33,8 @@ import {
   listBomRows,
   listDesignRows,
   listForecastRows,
+  listLinkRows,
+  listRegionRows,
   listSweepRows,
   openScenario,
   type RowSource,
@@ -81,7 +85,7 @@ export interface PlanRisk {
 
 /**
  * Validates a scenario of unknown type, and returns its settings for the other functions. A saved file keeps the
- * defaults of the release that wrote it, and its number of management clusters.
+ * defaults of the release that wrote it, its management clusters and their regions.
  *
  * @param content A scenario or a plan, as an object or as JSON text.
  * @throws Error if an input is invalid. The message names the field and the values it accepts.
@@ -92,13 +96,19 @@ export function parseScenario(content: unknown): ScenarioInput {
   const parsed = parseContent(content);
   if (!parsed.input.saved && !parsed.earlierRelease) return structuredClone(parsed.input);
 
-  const {managementClusters, minManagementClusters, lockedCounts} = openScenario(source, parsed, {}).input;
+  const {managementClusters, minManagementClusters, lockedCounts, placement, keptPlacement} = openScenario(
+    source,
+    parsed,
+    {}
+  ).input;
   const {legacyCount: _, ...settings} = omitResult(parsed.input);
   return structuredClone({
     ...settings,
     ...(managementClusters && {managementClusters}),
     ...(minManagementClusters && {minManagementClusters}),
-    ...(lockedCounts && {lockedCounts})
+    ...(lockedCounts && {lockedCounts}),
+    ...(placement && {placement}),
+    ...(keptPlacement && {keptPlacement})
   });
 }
 
@@ -230,6 +240,32 @@ export function designs(scenario: ScenarioInput = {}, options: PlanOptions = {})
 }
 
 /**
+ * Lists the regions, with the location, role and hub of each.
+ *
+ * @param scenario The inputs that differ from the defaults.
+ * @param options The date from which growth counts. It defaults to the current date.
+ * @throws Error if an input is invalid. The message names the field and the values it accepts.
+ * @example
+ * Plot.dot(regions(fleet), {x: "longitude", y: "latitude", r: "clusters", fill: "managedFrom"});
+ */
+export function regions(scenario: ScenarioInput = {}, options: PlanOptions = {}): RegionRow[] {
+  return listRegionRows(source, scenario, options);
+}
+
+/**
+ * Lists the links over which hubs manage other regions, followed by those that are used after a hub fails.
+ *
+ * @param scenario The inputs that differ from the defaults.
+ * @param options The date from which growth counts. It defaults to the current date.
+ * @throws Error if an input is invalid. The message names the field and the values it accepts.
+ * @example
+ * links(fleet).filter((link) => link.slow);
+ */
+export function links(scenario: ScenarioInput = {}, options: PlanOptions = {}): LinkRow[] {
+  return listLinkRows(source, scenario, options);
+}
+
+/**
  * Plans every combination of some inputs, with one row per combination. Each row also has the values that were varied.
  *
  * @param axes The values of each input to vary. The last input varies fastest.
@@ -292,6 +328,7 @@ const getPricedCatalog = memoize(
 const source: RowSource = {
   catalog,
   getPricedCatalog: (input) => getPricedCatalog(...resolvePriceBookIds(input)),
+  findPlace: createPlaceFinder(loadPlaces),
   getToday: () => new Date().toISOString().slice(0, 10),
   findUnusableInput
 };

@@ -12,7 +12,7 @@ const cliDirectory = existsSync(join(root, "src/cli")) ? "src/cli" : "src/lib/cl
 
 const {parseArguments} = await load(`${cliDirectory}/arguments.ts`);
 const {runCliCommand} = await load(`${cliDirectory}/run.ts`);
-const {loadBuiltInPriceBook, loadBuiltInTables} = await load("src/data/tables.ts");
+const {loadBuiltInPlaces, loadBuiltInPriceBook, loadBuiltInTables} = await load("src/data/tables.ts");
 const {catalog, operations} = await loadBuiltInTables();
 
 // A scenario gets each commit's newest defaults, as a new plan would.
@@ -24,6 +24,7 @@ async function run({command, scenario}: Job): Promise<string> {
   const environment = {
     read: () => JSON.stringify({...header, ...scenario}),
     book: (id: string) => books.get(id) ?? books.set(id, loadBuiltInPriceBook(id)).get(id),
+    loadPlaces: loadBuiltInPlaces,
     loadOperationsTables: () => operations,
     today: "2027-01-15",
     log: () => {},

@@ -6,6 +6,7 @@ import type {InventoryImportLookupTables} from "../importers/messages.js";
 import type {SweepFormat, SweepRunInputs} from "../lib/analyses/sweep/rows.js";
 import type {DecodedTableText} from "../lib/common/text/files.js";
 import type {TableParseOptions} from "../lib/common/text/tables.js";
+import type {Place} from "../lib/inputs/catalog/place-schemas.js";
 import type {CloudWithPublicPriceList, PriceBook, PriceBookId} from "../lib/inputs/catalog/price-books.js";
 import type {OperationsTables} from "../lib/inputs/catalog/tables.js";
 import type {SitePlan} from "../lib/inputs/scenario/site-plan.js";
@@ -48,6 +49,8 @@ export interface CliEnvironment {
   readonly readManifests: (path: string) => ManifestFolder | undefined;
   /** Loads a built-in price book. */
   readonly book: (id: PriceBookId) => Promise<PriceBook>;
+  /** Loads the gazetteer. */
+  readonly loadPlaces: () => readonly Place[];
   /** Loads the client for a cloud's public price list. */
   readonly priceList: (cloud: CloudWithPublicPriceList) => Promise<PriceListClient>;
   /** Loads the queries, scripts and messages of the health check. */

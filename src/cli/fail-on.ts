@@ -23,7 +23,7 @@ import type {BomPlan} from "../lib/model/plan/bom-plan.js";
 import {listUnbuiltPools} from "../lib/model/plan/hardware.js";
 import {getPlanOrigin} from "../lib/model/plan/origin.js";
 import type {Plan} from "../lib/model/plan/plan.js";
-import {checkLatency} from "../lib/notices/layout-notices.js";
+import {checkLatency} from "../lib/notices/hub-notices.js";
 import {buildQuotaTableRows} from "../lib/notices/open-quotas.js";
 import {describeUndersizedPools} from "../lib/notices/pool-notices.js";
 import {describeUndersizedServers} from "../lib/notices/server-notices.js";
@@ -148,7 +148,7 @@ function checkMonths(checked: Subject, catalog: Catalog, {command, files, today}
 function listMissedRequirements({bomPlan, findMisses}: Subject, log: (message: string) => void): string[] {
   if (!hasRequirements(bomPlan.inputs))
     log(
-      "--fail-on requirements has no effect without --survive, --rto-minutes, --max-blast-radius, --budget or --total-budget"
+      "--fail-on requirements has no effect without --survive, --rto-minutes, --max-blast-radius, --max-rtt-ms, --budget or --total-budget"
     );
 
   return findMisses().map(

@@ -13,12 +13,15 @@ import type {DecodedTableText} from "../lib/common/text/files.js";
 import {formatList, truncateErrorMessageList} from "../lib/common/text/format.js";
 import {getErrorMessage} from "../lib/common/text/parse.js";
 import {withPriceBooks} from "../lib/inputs/catalog/catalog-prices.js";
+import {createPlaceFinder} from "../lib/inputs/catalog/gazetteer.js";
 import {type PriceBook, type PriceBookId, priceBookIds} from "../lib/inputs/catalog/price-books.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {fieldKeys, type ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {type ParsedGrowthSettingsFile, parseGrowthSettingsFile} from "../lib/inputs/scenario/file.js";
 import {CURRENT_DEFAULTS_VERSION, inferOnPremPriceBookFromOverrides} from "../lib/inputs/scenario/legacy-defaults.js";
 import {convertLocalPrices} from "../lib/inputs/scenario/local-prices.js";
+import {describeAmbiguousNames, locateRegions} from "../lib/inputs/scenario/locate.js";
+import {mergeLocations} from "../lib/inputs/scenario/locations.js";
 import {describeExcessMachines, mergeSettings} from "../lib/inputs/scenario/machine-ratio.js";
 import {findOverrideProblem} from "../lib/inputs/scenario/overrides/validate.js";
 import {formatNameNumberPairs} from "../lib/inputs/scenario/parse.js";
@@ -99,9 +102,20 @@ export async function createCliInvocation(
       : await readWithErrorPrefix(`--approved ${approvedFile}`, async () =>
           (await import("./approved.js")).readApprovedFile(approvedFile, catalog, files, today)
         );
+  const findPlace = createPlaceFinder(files.loadPlaces);
+  function locate(input: ScenarioInput): ScenarioInput {
+    const {input: located, problem} = locateRegions(input, findPlace, catalog);
+    if (problem) throw new Error(`${formatFlagAsTyped("regionLocations", command)} ${problem}`);
+    for (const sentence of describeAmbiguousNames(located, findPlace, catalog))
+      log(`${sentence} Set it with --region-locations.`);
+    return located;
+  }
+
   return {
     command,
     catalog,
+    findPlace,
+    locate,
     files,
     today,
     loadPriceBook: book,
@@ -119,9 +133,11 @@ export async function createCliInvocation(
       const rows = importCheck.getFleet()?.tabulate({...placed, ...command.input});
       const flags = {...rows, ...command.input, ...(rows && {classes: rows.classes})};
       const merged = {...growth.defaults, ...mergeSettings(placed, flags)};
-      const {overrides, prices, pools} = command.input;
+      const {overrides, prices, pools, regionLocations} = command.input;
       if (pools?.length) merged.pools = formatPoolChoices(listPoolChoices([...(saved.pools ?? []), ...pools]));
       if (overrides) merged.overrides = {...saved.overrides, ...overrides};
+      if (regionLocations?.length)
+        merged.regionLocations = mergeLocations(saved.regionLocations ?? [], regionLocations);
       if (prices && command.keepsSavedPrices) merged.prices = {...saved.prices, ...prices};
       const overrideProblem = findOverrideProblem(merged, catalog);
       if (overrideProblem)
@@ -139,7 +155,7 @@ export async function createCliInvocation(
       if (excess) log(`${excess}. The plan is sized for that maximum.`);
       const note = describeScaledMachines(saved, command.input, sized);
       if (note) log(note);
-      return sized;
+      return locate(sized);
     },
     async rejectUnknownPrice({prices}: ScenarioInput, bookId?: PriceBookId): Promise<void> {
       if (!prices) return;

@@ -1,6 +1,7 @@
 // Declares the context that every command handler receives.
 
 import type {DecodedTableText} from "../lib/common/text/files.js";
+import type {PlaceFinder} from "../lib/inputs/catalog/gazetteer.js";
 import type {PriceBook, PriceBookId} from "../lib/inputs/catalog/price-books.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
@@ -33,6 +34,9 @@ export interface CliInvocation extends Omit<ImportCheck, "onFleet"> {
   readonly loadPricedCatalog: (input: ScenarioInput) => Promise<Catalog>;
   /** Overrides a saved scenario's settings with the command-line flags, and validates the result. */
   readonly withFlags: (saved: ScenarioInput) => ScenarioInput;
+  readonly findPlace: PlaceFinder;
+  /** Gives the regions their locations, and suggests places for an ambiguous name. It throws for an unknown city. */
+  readonly locate: (input: ScenarioInput) => ScenarioInput;
   /**
    * Throws if --prices contains an unknown price ID. It searches the price book `bookId`, or all price books by
    * default. IDs from links and files are not checked, because they may belong to another price book.

@@ -6,6 +6,7 @@ import type {Region} from "../lib/inputs/scenario/field-kinds.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {lockMachineRatio} from "../lib/inputs/scenario/machine-ratio.js";
 import {expandRegionShorthands} from "../lib/inputs/scenario/region-counts.js";
+import {listChosenHubs} from "../lib/inputs/scenario/region-references.js";
 import type {ParsedCommand} from "./arguments.js";
 
 /** Returns the saved settings that flags apply to. Saved counts per region become shares. */
@@ -41,7 +42,8 @@ export function followImportedRegions(saved: ScenarioInput, imported: ScenarioIn
   // The first region runs the global tier, so the scenario's order stays.
   const kept = own.flatMap((region) => {
     const match = found.find(({name}) => name === region.name) ?? found.find(({name}) => name === region.priceRegion);
-    return match ? {match, region} : [];
+    // A hub needs no workload clusters.
+    return match || listChosenHubs(saved).includes(region.name) ? {match: match ?? region, region} : [];
   });
   const matched = new Set(kept.map(({match}) => match));
   const added = found.flatMap((match) => (matched.has(match) ? [] : {match, region: match}));

@@ -9,11 +9,12 @@ import {withPriceBooks} from "../lib/inputs/catalog/catalog-prices.js";
 import {describeEarlierRelease, type EarlierReleaseResults} from "../lib/inputs/scenario/earlier-release.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {markUnrecorded, type ScenarioWithAlternatives} from "../lib/inputs/scenario/link.js";
+import {locateRegions} from "../lib/inputs/scenario/locate.js";
 import {hasSameResult, omitResult} from "../lib/inputs/scenario/saved-result.js";
 import {resolvePriceBookIds} from "../lib/inputs/scenario/scenario.js";
 import {planBom} from "../lib/model/plan/bom-plan.js";
 import {type PreparedScenario, prepareScenario, resolveFleetSize} from "../lib/model/plan/prepare.js";
-import {findCountSettings} from "../lib/model/plan/saved-counts.js";
+import {findKeptSettings, keepPlacement} from "../lib/model/plan/saved-counts.js";
 import {listFlags} from "../lib/outputs/flags-to-add.js";
 import type {CliInvocation} from "./invocation.js";
 
@@ -23,11 +24,12 @@ import type {CliInvocation} from "./invocation.js";
  * @param label identifies the file in messages
  */
 export async function openSavedScenario(
-  parsed: ScenarioWithAlternatives,
+  read: ScenarioWithAlternatives,
   label: string,
   call: CliInvocation
 ): Promise<ScenarioInput> {
   const {catalog: tables, files, today} = call;
+  const parsed = {...read, input: locateRegions(read.input, call.findPlace, tables).input};
   const log = (message: string) => message && files.log(`${label}: ${message}`);
   const marked = markUnrecorded({...parsed, input: resolveFleetSize(parsed.input, tables, today)}, tables);
   if (!marked.saved && !parsed.earlierRelease && !parsed.lostRecord) return parsed.input;
@@ -38,7 +40,7 @@ export async function openSavedScenario(
   const catalog = isUnchanged ? await call.loadPricedCatalog(marked) : (await withListPrices(marked, call)).catalog;
   const result = readResult(marked, catalog);
   const keepsCount = isUnchanged || !choosesCount(call);
-  const kept = result?.counts && findCountSettings(omitResult(marked), result.counts, catalog);
+  const kept = result && findKeptSettings(omitResult(marked), result, catalog);
   const opened = {...omitResult(marked), ...kept};
 
   if (parsed.earlierRelease) log(await describeRelease(opened, parsed.earlierRelease, call));
@@ -51,7 +53,15 @@ export async function openSavedScenario(
     const tco = result.tco === undefined ? undefined : forecastGrowth(opened, catalog, today).money?.tco;
     log(describeTcoChange(result, tco, opened, catalog));
   }
-  return keepsCount ? {...settings, ...kept} : settings;
+  if (!keepsCount) return settings;
+
+  const restored = {...settings, ...kept};
+  if (isUnchanged || !updatesFleet(call)) return restored;
+
+  const updated = await withListPrices(call.withFlags(restored), call);
+  const placed = {...restored, ...keepPlacement(opened, updated.input, updated.catalog)};
+  log(describeKeptCount(restored, placed));
+  return placed;
 }
 
 /** Gives a scenario with --legacy-count the management clusters that release 0.7.0 chose. */
@@ -64,6 +74,13 @@ function changesPlan(settings: ScenarioInput, saved: ScenarioInput, call: CliInv
   const {snapshots, command, catalog} = call;
   if (snapshots.length || command.scaleTier || command.name === "sweep") return true;
   return !hasSameResult(call.withFlags(settings), saved, catalog);
+}
+
+/** Returns whether the command line changes the size of the regions, and leaves their hubs to Headroom. */
+function updatesFleet({command: {input}}: CliInvocation): boolean {
+  const choosesHubs =
+    input.hubs ?? input.globalRegion ?? input.placement ?? input.keptPlacement ?? input.managementRegions;
+  return (input.classes ?? input.clusters ?? input.regionClusters) !== undefined && choosesHubs === undefined;
 }
 
 /** Returns whether the command line decides the number of management clusters itself. */

@@ -30,7 +30,7 @@ export async function runSweepCommand(call: CliInvocation): Promise<PartialComma
   const saved = await readScenarioFileIfGiven(call);
   const isVaried = (field: FieldKey) => axes.some(({key}) => key === field);
   const resized = resizeSavedFleet(saved, isVaried("clusters") ? {clusters: 1, ...input} : input);
-  const fixed = {...mergeSettings(resized, input)};
+  const fixed = {...call.locate(mergeSettings(resized, input))};
   if (
     typeof fixed.machinesPerCluster === "number" &&
     saved.machines &&

@@ -24,6 +24,7 @@ import {createFileMenu} from "./scenario/file-menu.js";
 import {loadPlan, openLinkedPlan, reportChanges} from "./scenario/saved-plan.js";
 import {readQuery} from "./state/address.js";
 import {saveWorkbook, updateAddress} from "./state/autosave.js";
+import {loadLocator} from "./state/gazetteer.js";
 import {onProvisionalPlanSettled} from "./state/live-plan.js";
 import {previewPlan} from "./state/preview-plan.js";
 import {fetchPriceBook, loadCatalogWithPrices} from "./state/prices.js";
@@ -117,8 +118,17 @@ export function createScenarioInput<Value = ScenarioInput>(
     document.documentElement.classList.toggle("has-link-message", linkProblems.hasChildNodes());
   }
 
-  // The cells wait while an earlier release's plan gets its management clusters back.
-  let isOpen = !opened.earlierRelease;
+  /** Without the gazetteer, the plan still works, and the next change tries again. */
+  async function locateRegions(): Promise<void> {
+    try {
+      if (store.needsLocator) store.useLocator(await loadLocator(catalog));
+    } catch (error) {
+      if (!reportLoadFailure(error, "The places")) throw error;
+    }
+  }
+
+  // The cells wait while the regions get their locations, and an earlier release's plan its management clusters.
+  let isOpen = !opened.earlierRelease && !store.needsLocator;
   const notifyCells = () => root.dispatchEvent(new Event("input", {bubbles: true}));
   store.on("change", async () => {
     const {value} = store;
@@ -132,6 +142,7 @@ export function createScenarioInput<Value = ScenarioInput>(
       const subject = `The ${priceBookLabels[resolvePriceBookId(value)]} prices`;
       if (value === store.value && reportLoadFailure(error, subject)) return;
     }
+    if (isOpen && store.needsLocator) await locateRegions();
     if (value === store.value && isOpen) notifyCells();
   });
   onProvisionalPlanSettled(store, notifyCells);
@@ -161,14 +172,16 @@ export function createScenarioInput<Value = ScenarioInput>(
     connectPage({store, edit: drawer.edit});
   };
   if (isOpen) connect();
-  openLinkedPlan(store, opened).then((saved) => {
+  const openPlan = () => openLinkedPlan(store, opened);
+  (store.needsLocator ? locateRegions().then(openPlan) : openPlan()).then((saved) => {
     if (!isOpen) {
       isOpen = true;
       connect();
       notifyCells();
-      store.notify(`${EARLIER_RELEASE_NOTICE} ${describeKeptCount(first, store.value)}`.trim());
+      if (opened.earlierRelease)
+        store.notify(`${EARLIER_RELEASE_NOTICE} ${describeKeptCount(first, store.value)}`.trim());
       // Updating the URL keeps the next page from repeating the notice. It would also drop what could not be read.
-      if (!linkProblems.hasChildNodes()) updateAddress(store);
+      if (!linkProblems.hasChildNodes() && (opened.earlierRelease || hasLinkedPlan(readQuery()))) updateAddress(store);
     }
     if (saved) reportChanges(store, saved, showChanges);
     reportLostRecord(opened);

@@ -18,6 +18,8 @@ export const loadBuiltInTables: typeof tables.loadBuiltInTables = async () => ({
 
 export const loadBuiltInPriceBook: typeof tables.loadBuiltInPriceBook = async (id) => readCompiledJson(id);
 
+export const loadBuiltInPlaces: typeof tables.loadBuiltInPlaces = () => readCompiledJson("places");
+
 export const loadBuiltInHealthCheckTables: typeof tables.loadBuiltInHealthCheckTables = () =>
   readCompiledJson("verify");
 

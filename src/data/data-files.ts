@@ -3,6 +3,7 @@
 
 import type {InventoryImportLookupTables} from "../importers/messages.js";
 import type {MeasuredVsPredictedValue} from "../lib/analyses/compare/evidence.js";
+import type {Place} from "../lib/inputs/catalog/place-schemas.js";
 import type {PriceBook, PriceBookId} from "../lib/inputs/catalog/price-books.js";
 import type {recomputeScalingGuideTotals} from "../lib/inputs/catalog/stated-totals.js";
 import type {Catalog, OperationsTables, ReferenceTables} from "../lib/inputs/catalog/tables.js";
@@ -21,6 +22,7 @@ export interface DataFiles extends Record<`prices/${PriceBookId}`, PriceBook> {
   lists: InventoryImportLookupTables;
   operations: OperationsTables;
   orders: OperationsTables["orders"];
+  places: readonly Place[];
   reference: ReferenceTables;
   "scale-tiers": ReturnType<typeof buildScaleTierTable>;
   search: SearchIndex;

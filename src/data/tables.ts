@@ -2,6 +2,7 @@
 // instead, which must export the same names.
 
 import {type LoadedDataTables, loadCatalog} from "../lib/inputs/catalog/load.js";
+import {loadPlaces, type Place} from "../lib/inputs/catalog/place-schemas.js";
 import type {PriceBook, PriceBookId} from "../lib/inputs/catalog/price-books.js";
 import {loadPriceBook} from "../lib/inputs/catalog/price-tables.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
@@ -23,6 +24,9 @@ export function loadBuiltInTables(): Promise<LoadedDataTables> {
 
 /** Loads and validates a built-in price book, which holds the prices of one cloud or of on-premises hardware. */
 export const loadBuiltInPriceBook = (id: PriceBookId): Promise<PriceBook> => loadPriceBook(id, readDataFile);
+
+/** Loads and validates the gazetteer, from which region names get their locations. */
+export const loadBuiltInPlaces = (): readonly Place[] => loadPlaces(readDataFile);
 
 /** Loads the queries, scripts and messages with which the health check measures a running cluster. */
 export const loadBuiltInHealthCheckTables = (catalog: Catalog): HealthCheckDefinitions =>

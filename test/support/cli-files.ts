@@ -3,6 +3,7 @@
 import {parseArguments} from "../../src/cli/arguments.js";
 import type {CliEnvironment, CommandResult} from "../../src/cli/environment.js";
 import {runCliCommand} from "../../src/cli/run.js";
+import {loadBuiltInPlaces} from "../../src/data/tables.js";
 import {streamSweepOutput} from "../../src/lib/analyses/sweep/rows.js";
 import {tables} from "./config-context.js";
 import {catalog, operations, priceBook, verify} from "./library.js";
@@ -51,6 +52,7 @@ export function cliFiles(files: Partial<CliEnvironment> = {}): CliEnvironment {
     readTable: async (file) => ({text: read(file), notes: []}),
     readManifests: () => undefined,
     book: priceBook,
+    loadPlaces: loadBuiltInPlaces,
     priceList: () => Promise.reject(new Error("tests read no price list of a cloud")),
     loadHealthCheckTables: verify,
     loadConfigTables: () => tables,

@@ -11,7 +11,7 @@ import {planAllLayouts} from "../../lib/analyses/designs/candidates/layouts.js";
 import type {LayoutComparison} from "../../lib/analyses/designs/comparison.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
 import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
-import {formatList, upperFirst} from "../../lib/common/text/format.js";
+import {formatList, formatNumber, upperFirst} from "../../lib/common/text/format.js";
 import {formatTruncatedList} from "../../lib/common/text/message-template.js";
 import {scheduleUpgradeStages} from "../../lib/model/rollout/upgrade-order.js";
 import {hasPrice} from "../../lib/outputs/layouts.js";
@@ -100,7 +100,12 @@ export function renderUpgradeScheduleTable({plan, catalog}: PlanRenderContext): 
   return dimElementWhenStale(renderTable(caption, rows));
 }
 
-const rttOrigins = {set: "Your input", estimated: "Estimated from distance", unknown: "Assumed"} as const;
+const rttOrigins = {
+  entered: "Your input",
+  routes: "Estimated from measured routes",
+  distance: "Estimated from distance",
+  unknown: "No location"
+} as const;
 
 export function renderCrossRegionLatencyTable({input, catalog}: PlanRenderContext): HTMLElement {
   const links = plansByLayout(input, catalog).flatMap(({id, plan, fleetRtt}) =>
@@ -123,9 +128,11 @@ export function renderCrossRegionLatencyTable({input, catalog}: PlanRenderContex
     pairLinks.slice(0, 1).map(({rtt, exceedsMaxRtt, path}) => ({
       Regions: regions,
       Layouts: formatList([...new Set(pairLinks.map(({layout}) => layout))]),
-      "RTT (ms)": renderExplainableNumber(rtt.ms.likely, path),
+      "RTT (ms)": rtt.ms
+        ? renderExplainableNumber(rtt.ms.likely, path, (ms) => formatNumber(Math.ceil(ms)))
+        : "Unknown",
       Source: rttOrigins[rtt.origin],
-      Assessment: exceedsMaxRtt ? "Above the recommended maximum" : "Acceptable"
+      Assessment: exceedsMaxRtt ? "Above the maximum" : rtt.ms ? "Acceptable" : "Not checked"
     }))
   );
   return dimElementWhenStale(

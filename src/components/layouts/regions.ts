@@ -1,11 +1,12 @@
 // Renders the table beside the chart of cost by the number of management regions.
 
 import type {RegionOption} from "../../lib/analyses/designs/region-options.js";
+import {formatRoundTrip} from "../../lib/analyses/regions/round-trips.js";
 import {convertDollarAmountsInText, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatPercent} from "../../lib/common/text/format.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {hasPrice} from "../../lib/outputs/layouts.js";
-import {formatRoundTrip, ROUND_TRIP_HEADING, UNMANAGED_HEADING} from "../../lib/outputs/region-rows.js";
+import {ROUND_TRIP_HEADING, UNMANAGED_HEADING} from "../../lib/outputs/region-rows.js";
 import {createApplyButton} from "../designs/apply-button.js";
 import {createButton, type ElementChild, el} from "../dom.js";
 import {openFieldEditor} from "../page-scenario.js";
@@ -76,10 +77,10 @@ export function renderRegionTable(result: BackgroundCalculationResult<readonly R
   return el("div", "", renderTcoTable({name, className: "by-regions", headings, rows: options.map(toRow), bars: []}));
 }
 
-/** An assumed round trip leads to the setting that replaces it. */
+/** An unknown round trip leads to the locations. */
 function renderRoundTrip(option: RegionOption): ElementChild {
-  const text = formatRoundTrip(option);
-  if (!option.roundTrip?.isAssumed) return text;
-  const link = createButton(text, () => openFieldEditor("regionRtt"), "text-link");
-  return Object.assign(link, {title: "Enter your round trips"});
+  const text = formatRoundTrip(option.roundTrip);
+  if (!option.roundTrip?.hasUnknown) return text;
+  const link = createButton(text, () => openFieldEditor("regionLocations"), "text-link");
+  return Object.assign(link, {title: "Enter the regions' locations"});
 }

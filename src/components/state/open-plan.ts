@@ -3,7 +3,8 @@
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {findResult, omitResult, type UnsealedResult} from "../../lib/inputs/scenario/saved-result.js";
-import {keepCounts} from "../../lib/model/plan/saved-counts.js";
+import {keepClusters} from "../../lib/model/plan/saved-counts.js";
+import {locateScenario} from "./gazetteer.js";
 import {omitAutomaticStart} from "./preview-plan.js";
 import {loadCatalogWithPrices} from "./prices.js";
 
@@ -14,7 +15,8 @@ export interface OpenedPlan {
 }
 
 /** Opens a scenario from `markUnrecorded()`. The code for older plans loads only if it is one. */
-export async function openPlan(saved: ScenarioInput, tables: Catalog): Promise<OpenedPlan> {
+export async function openPlan(read: ScenarioInput, tables: Catalog): Promise<OpenedPlan> {
+  const saved = await locateScenario(read, tables);
   const record = findResult(saved, tables);
   if (!record) return {input: omitAutomaticStart(omitResult(saved), tables), result: undefined};
 
@@ -22,5 +24,5 @@ export async function openPlan(saved: ScenarioInput, tables: Catalog): Promise<O
   const result = record.version
     ? (await import("../../lib/analyses/legacy/migrate.js")).readResult(saved, catalog)
     : record;
-  return {input: keepCounts(omitAutomaticStart(saved, tables), result?.counts, catalog), result};
+  return {input: keepClusters(omitAutomaticStart(saved, tables), result, catalog), result};
 }

@@ -11,6 +11,8 @@ import {formatScenarioQuery} from "../../lib/inputs/scenario/link.js";
 import type {OverridableScenarioEntry} from "../../lib/inputs/scenario/overrides/targets.js";
 import {findOverrideProblem} from "../../lib/inputs/scenario/overrides/validate.js";
 import {validateFieldValue} from "../../lib/inputs/scenario/parse.js";
+import {needsGazetteer, needsLookup} from "../../lib/inputs/scenario/region-places.js";
+import {keepPlaces} from "../../lib/inputs/scenario/rename-regions.js";
 import {findResult, omitResult} from "../../lib/inputs/scenario/saved-result.js";
 import {type ScaleTierPreset, scaleTierPresets} from "../../lib/inputs/scenario/scale-tiers.js";
 import {
@@ -19,10 +21,12 @@ import {
   omitFieldsWithNoEffect
 } from "../../lib/inputs/scenario/scenario.js";
 import {followProfiles} from "../../lib/model/fleet/growth-target.js";
+import {keepPlacement} from "../../lib/model/plan/saved-counts.js";
 import type {ControlChoice, KeptValues} from "./kept-values.js";
 import {findKeptValues, keepValues} from "./kept-values.js";
+import type {Locator} from "./locator.js";
 import {type EnteredFleet, ProfileMix} from "./profile-mix.js";
-import {findSetupChanges} from "./setup.js";
+import {findSetupChanges, listNewNames} from "./setup.js";
 import {getTodayIsoDate} from "./today.js";
 
 export type {ScenarioChanges};
@@ -74,6 +78,9 @@ export class ScenarioStore {
   #committed: UndoStep;
   readonly #mix: ProfileMix;
   #isSettled = true;
+  #locator: Locator | undefined;
+  /** The workbook before a rename that only the gazetteer can tell from a move. */
+  #beforeRename: Workbook | undefined;
   /** Runs only during a drag. */
   #timer: NodeJS.Timeout | undefined;
   #past: UndoStep[] = [];
@@ -144,12 +151,12 @@ export class ScenarioStore {
    * @param choice the choice that makes these changes, if going back on it should restore what they replace
    */
   set(changes: ScenarioChanges, message = "", choice?: ControlChoice): void {
-    const value = (choice && this.#restore(choice, changes)) ?? this.#accept(this.#merge(changes));
-    if (!value) return;
+    const edited = (choice && this.#restore(choice, changes)) ?? this.#accept(this.#merge(changes));
+    if (!edited) return;
 
-    const setup = findSetupChanges(this.value, value, this.baseline);
-    const checked = setup && this.#check({...this.baseline, ...setup});
-    const baseline = checked && !checked.problem && (this.#differ(checked.input, value) ? checked.input : value);
+    const isLookedUp = (name: string) => Number(edited.regions?.length) > 1 && needsLookup(name, this.catalog);
+    if (!this.#locator && listNewNames(this.value, edited).some(isLookedUp)) this.#beforeRename ??= this.#state;
+    const {value, baseline} = this.#applySetup(this.#state, edited);
     const kept = choice && keepValues(this.#state.kept, choice, changes, this.value, value);
     this.#edit({value, ...(baseline && {baseline}), ...(kept && {kept})}, message);
   }
@@ -169,8 +176,10 @@ export class ScenarioStore {
 
   /** Like `trySet()`, for an imported fleet. It never changes the baseline, even if only the regions' names differ. */
   tryImport(changes: ScenarioChanges): string {
-    const {problem} = this.#check(this.#merge(changes));
-    if (!problem) this.tryOut(changes);
+    const {input, problem} = this.#check(this.#merge(changes));
+    // Someone may be running the plan that an updated list replaces.
+    const kept = !problem && this.value.classes?.length && keepPlacement(this.value, input, this.catalog);
+    if (!problem) this.tryOut({...changes, ...kept});
     return problem;
   }
 
@@ -253,6 +262,34 @@ export class ScenarioStore {
     this.#mix.restore(this.value, this.#state.entered);
   }
 
+  /** Returns whether a name waits for the gazetteer. */
+  get needsLocator(): boolean {
+    const plans = [this.value, this.baseline, ...this.options.map(({input}) => input)];
+    return (
+      !this.#locator && (this.#beforeRename !== undefined || plans.some((input) => needsGazetteer(input, this.catalog)))
+    );
+  }
+
+  /** Locates the regions of the workbook, and from now on those of every edit. It is not an undo step. */
+  useLocator(locator: Locator): void {
+    if (this.#locator) return;
+    this.#locator = locator;
+
+    const before = this.#beforeRename;
+    const {input: located, problem} = this.#check(this.value);
+    const isOwnBaseline = this.baseline === this.value;
+    const {value, baseline = before?.baseline} = before ? this.#applySetup(before, located) : {value: located};
+    const other = isOwnBaseline && !before ? value : locator.locate(baseline ?? this.baseline).input;
+    const options = this.options.map((option) => ({...option, input: locator.locate(option.input).input}));
+
+    if (this.#isStep(this.#state, {value, baseline: other, options})) {
+      this.#state = {...this.#state, options};
+      this.reopen(value, baseline === value ? value : other);
+      this.#emit("options");
+    }
+    if (problem) this.notify(problem);
+  }
+
   /** Replaces the scenario and the baseline that the page was opened with. It is not an undo step. */
   reopen(value: ScenarioInput, baseline: ScenarioInput): void {
     this.#state = {...this.#state, value, baseline, entered: this.#mix.follow(value, baseline)};
@@ -266,6 +303,18 @@ export class ScenarioStore {
 
   notify(text: string, canUndo = false): void {
     this.#emit("message", text, canUndo);
+  }
+
+  /** Completes an edit that renames regions or enters hardware. It returns a baseline only if the edit changes that. */
+  #applySetup(before: Workbook, edited: ScenarioInput): {value: ScenarioInput; baseline?: ScenarioInput} {
+    const names = listNewNames(before.value, edited);
+    const kept = names.length > 0 && keepPlaces(before.value, edited, this.catalog);
+    const value = kept ? this.#check(this.#locator?.move(kept, names) ?? kept).input : edited;
+
+    const setup = findSetupChanges(before.value, value, before.baseline, this.catalog);
+    const checked = setup && this.#check({...before.baseline, ...setup});
+    if (!checked || checked.problem) return {value};
+    return {value, baseline: this.#differ(checked.input, value) ? checked.input : value};
   }
 
   /** Applies changes to a copy of the scenario. Cluster profiles follow the fleet's size and its growth target. */
@@ -293,7 +342,11 @@ export class ScenarioStore {
   #check(next: ScenarioChanges): {input: ScenarioInput; problem: string} {
     const defined = Object.entries(next).filter(([, value]) => value !== undefined);
     const settings = omitFieldsWithNoEffect(Object.fromEntries(defined) as ScenarioInput);
-    const input = findResult(settings, this.catalog) ? settings : omitResult(settings);
+    const {input: located = settings, problem: unknownCity} = this.#locator?.locate(settings) ?? {};
+    const input = findResult(located, this.catalog) ? located : omitResult(located);
+    if (unknownCity)
+      return {input, problem: `${scenarioFields.regionLocations.label} ${unknownCity.replace(/(?<!\?)$/, ".")}`};
+
     const invalidOverride = findOverrideProblem(input, this.catalog);
     if (invalidOverride) {
       const {field, message} = invalidOverride;

@@ -4,6 +4,7 @@
 import {FileAttachment} from "observablehq:stdlib";
 import type {BomGrouping} from "../../lib/analyses/bom/groups.js";
 import type {SpendingRow} from "../../lib/analyses/growth/spending.js";
+import type {LinkRow, RegionRow} from "../../lib/analyses/regions/rows.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
 import {formatCurrencyWithDecimals, getDisplayCurrency} from "../../lib/common/text/currency.js";
 import {type CsvCell, formatCsv, formatDecimal} from "../../lib/common/text/format.js";
@@ -39,15 +40,16 @@ let rowFunctions: typeof RowFunctions;
  */
 export const load = async (): Promise<void> => {
   if (source) return;
-  const [functions, {createPageRowSource}, tables, ...books] = await Promise.all([
+  const [functions, {createPageRowSource}, tables, places, ...books] = await Promise.all([
     import("../../lib/outputs/row-functions.js"),
     import("./row-source.js"),
     FileAttachment("../data/catalog.json").json(),
+    FileAttachment("../data/places.json").json(),
     ...priceBookIds.map((id) => fetchPriceBook(id))
   ]);
   rowFunctions = functions;
   catalog = tables;
-  source = createPageRowSource({catalog, books}, readSavedPriceBook, getTodayIsoDate);
+  source = createPageRowSource({catalog, books, places}, readSavedPriceBook, getTodayIsoDate);
 };
 
 let bar: (HTMLElement & {readonly value: Fleet}) | undefined;
@@ -109,6 +111,16 @@ export function regionCosts(scenario?: ScenarioInput, options?: DateOptions): Re
   return rowFunctions.listRegionCostRows(source, scenario, options);
 }
 
+/** Lists the regions, with the location, role and hub of each. */
+export function regions(scenario?: ScenarioInput, options?: DateOptions): RegionRow[] {
+  return rowFunctions.listRegionRows(source, scenario, options);
+}
+
+/** Lists the links over which hubs manage other regions, followed by those that are used after a hub fails. */
+export function links(scenario?: ScenarioInput, options?: DateOptions): LinkRow[] {
+  return rowFunctions.listLinkRows(source, scenario, options);
+}
+
 /** Plans every combination of the axes, such as `{clusters: [100, 200]}`, with one row per combination. */
 export function sweep<Key extends keyof ScenarioInput, Tco extends boolean = false>(
   axes: SweepAxes<Key>,
@@ -124,7 +136,9 @@ const rowFunctionNames = new Map<unknown, RowRequest["rowFunction"]>([
   [designs, "designs"],
   [sweep, "sweep"],
   [spending, "spending"],
-  [regionCosts, "regionCosts"]
+  [regionCosts, "regionCosts"],
+  [regions, "regions"],
+  [links, "links"]
 ]);
 
 /**
@@ -140,7 +154,7 @@ export async function inBackground<Args extends unknown[], Rows>(
   const name = rowFunctionNames.get(rowFunction);
   if (!name)
     throw new Error(
-      "inBackground takes bom, forecast, designs, sweep, spending or regionCosts, as in inBackground(forecast, fleet)"
+      "inBackground takes bom, forecast, designs, sweep, spending, regionCosts, regions or links, as in inBackground(forecast, fleet)"
     );
 
   const shared = requestSharedRows(name, args);

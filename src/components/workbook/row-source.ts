@@ -2,6 +2,8 @@
 
 import {memoize} from "../../lib/common/engine/memoize.js";
 import {withPriceBooks} from "../../lib/inputs/catalog/catalog-prices.js";
+import {createPlaceFinder} from "../../lib/inputs/catalog/gazetteer.js";
+import type {Place} from "../../lib/inputs/catalog/place-schemas.js";
 import type {PriceBook, PriceBookId} from "../../lib/inputs/catalog/price-books.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
@@ -12,6 +14,7 @@ import type {RowSource} from "../../lib/outputs/row-functions.js";
 export interface PageTables {
   readonly catalog: Catalog;
   readonly books: readonly PriceBook[];
+  readonly places: readonly Place[];
 }
 
 /**
@@ -20,7 +23,7 @@ export interface PageTables {
  * @param readCustomBook returns the text of a custom price book, or "" if it is not loaded
  */
 export function createPageRowSource(
-  {catalog, books}: PageTables,
+  {catalog, books, places}: PageTables,
   readCustomBook: (name: string) => string,
   getToday: () => string
 ): RowSource {
@@ -37,5 +40,5 @@ export function createPageRowSource(
     return addPrices(ownBook, ownBook && readCustomBook(ownBook), ...resolvePriceBookIds(input));
   }
 
-  return {catalog, getPricedCatalog, getToday, adjustsTodaysBom: true};
+  return {catalog, getPricedCatalog, findPlace: createPlaceFinder(() => places), getToday, adjustsTodaysBom: true};
 }

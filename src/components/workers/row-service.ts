@@ -4,7 +4,9 @@ import {
   listBomRows,
   listDesignRows,
   listForecastRows,
+  listLinkRows,
   listRegionCostRows,
+  listRegionRows,
   listSpendingRows,
   listSweepRows
 } from "../../lib/outputs/row-functions.js";
@@ -16,7 +18,9 @@ const rowFunctions = {
   designs: listDesignRows,
   sweep: listSweepRows,
   spending: listSpendingRows,
-  regionCosts: listRegionCostRows
+  regionCosts: listRegionCostRows,
+  regions: listRegionRows,
+  links: listLinkRows
 };
 
 export interface RowRequest {

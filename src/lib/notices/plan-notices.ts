@@ -10,6 +10,7 @@ import {getPlanOrigin, type PlanOrigin} from "../model/plan/origin.js";
 import {plan} from "../model/plan/plan.js";
 import type {Plan, TraceablePlan} from "../model/plan/values.js";
 import {buildPriceWarningsAndNotes} from "./cost-notices.js";
+import {checkMetricsResidency} from "./hub-notices.js";
 import {buildOverriddenSettingNotices} from "./ignored-inputs.js";
 import {createNotice} from "./notice.js";
 import {buildUnusedHardwareNotices} from "./owned-notices.js";
@@ -50,6 +51,7 @@ function addPricedNotices(notices: readonly Notice[], planned: TraceablePlan, ca
   const {cost} = planned;
   return sortWarningsFirst([
     ...notices,
+    ...[checkMetricsResidency(planned, catalog) ?? []].flat(),
     ...buildPoolNotices(planned, catalog),
     ...buildServerNotices(planned, catalog),
     ...buildUnusedHardwareNotices(planned, catalog),

@@ -2,6 +2,7 @@
 
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {getProviderMetadata} from "../inputs/catalog/vocabulary.js";
+import {hasResidencyGroups} from "../inputs/scenario/residency.js";
 import type {Notice} from "../model/base/bill.js";
 import {isBlockingPlacement, type PlacementViolation} from "../model/evaluation/violations.js";
 import {isSingleRegionLayout} from "../model/placement/placement.js";
@@ -24,11 +25,10 @@ export function describePlacementViolation(
     case "second-cluster":
       return createNotice(catalog, `takes-two/${violation.requiredFor}`, {minutes: scenario.outageMinutes});
     case "residency":
-      return createNotice(
-        catalog,
-        `residency/${isSingleRegionLayout(management.layout) ? "layout" : "too-few"}`,
-        violation
-      );
+      return createNotice(catalog, `residency/${isSingleRegionLayout(management.layout) ? "layout" : "too-few"}`, {
+        ...violation,
+        hasGroups: hasResidencyGroups(scenario)
+      });
     default:
       return createNotice(catalog, violation.code, violation);
   }

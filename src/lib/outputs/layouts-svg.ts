@@ -5,11 +5,12 @@ import type {Caveats} from "../analyses/decision/caveats.js";
 import type {LayoutComparison, PricedLayout} from "../analyses/designs/comparison.js";
 import type {RegionOption} from "../analyses/designs/region-options.js";
 import type {FailureSummary} from "../analyses/failure/largest.js";
+import {formatRoundTrip} from "../analyses/regions/round-trips.js";
 import {type Currency, convertDollarAmountsInText, formatUsdInCurrency} from "../common/text/currency.js";
 import {formatPercent} from "../common/text/format.js";
 import {formatTcoLabel} from "../model/cost/cost.js";
 import {formatTcoChange, hasPrice, listLabels, listUsedParts} from "./layouts.js";
-import {formatRoundTrip, ROUND_TRIP_HEADING, UNMANAGED_HEADING} from "./region-rows.js";
+import {ROUND_TRIP_HEADING, UNMANAGED_HEADING} from "./region-rows.js";
 import {
   type Block,
   type Column,
@@ -72,7 +73,7 @@ export function renderLayoutsSvg(
     title: "Cost by number of management regions",
     headings: toHeadings("Management clusters in", ROUND_TRIP_HEADING, UNMANAGED_HEADING),
     rows: byRegions.map((row) =>
-      toRow(row, [[{text: formatRoundTrip(row)}], [{text: formatPercent(row.unmanagedShare)}]])
+      toRow(row, [[{text: formatRoundTrip(row.roundTrip)}], [{text: formatPercent(row.unmanagedShare)}]])
     )
   };
 

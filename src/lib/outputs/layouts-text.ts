@@ -17,6 +17,7 @@ import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {formatTcoLabel} from "../model/cost/cost.js";
 import {formatFlagsForText} from "./flags-to-add.js";
 import {type LayoutSummary, summarizeLayout} from "./layouts.js";
+import {formatManagementSection} from "./management-text.js";
 
 /**
  * Formats the page's headline, the cost and failures of each layout, and the flags that select it.
@@ -45,6 +46,7 @@ export function formatLayoutReport(comparison: LayoutComparison, fleet: Fleet, g
     wrapText(`${convert(headline)}.`),
     formatCostTable(layouts, months, currency),
     formatFailureTable(layouts),
+    formatManagementSection(fleet.planBom({}), fleet.catalog, fleet.today, given),
     formatTitledSection("Layouts and flags to add", ...descriptions),
     formatTitledSection("Closest options", formatBulletList(relaxations)),
     formatTitledSection("Notes", formatBulletList(notes.map(convert)))

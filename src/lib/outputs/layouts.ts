@@ -131,7 +131,7 @@ export function buildLayoutCells(
     ...byRegions.map((row) => [
       ...toCells(row),
       row.managementRegions.length,
-      row.roundTrip?.ms ?? 0,
+      row.roundTrip ? row.roundTrip.ms : 0,
       Math.round(100 * row.unmanagedShare)
     ])
   ];

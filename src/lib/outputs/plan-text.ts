@@ -81,6 +81,7 @@ import {describeHardwareChange, listDisabledOptionalBomTiers} from "../notices/t
 import {formatCost, formatFirstOrderSection, formatHardwareSections, formatWhole} from "./bom-text.js";
 import {formatMissedRequirements} from "./designs.js";
 import {formatFlagsForText} from "./flags-to-add.js";
+import {formatManagementSection} from "./management-text.js";
 import {
   FIRST_BOTTLENECKS_TITLE,
   formatActionPlanSection,
@@ -142,6 +143,7 @@ export function formatPlanReport(
       "Overrides",
       formatBulletList(describeOverrides(plan.scenario, catalog).map(({label, value}) => `${label}: ${value}`))
     ),
+    formatManagementSection(bomPlan, catalog, forecast?.growth.today, given),
     formatHardwareSections(bomPlan, catalog, forecast, {notes: bomNotes, listsUnpriced: details}),
     costSection(plan, catalog, forecast),
     forecast && riskSection(forecast, given),

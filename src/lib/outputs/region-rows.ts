@@ -1,9 +1,8 @@
-// Converts the comparison by number of regions to rows for a chart, and its round trips to text.
+// Converts the comparison by number of regions to rows for a chart.
 
 import {applyChanges} from "../analyses/designs/candidates/settings.js";
 import type {RegionOption} from "../analyses/designs/region-options.js";
 import {getDisplayCurrency} from "../common/text/currency.js";
-import {formatNumber} from "../common/text/format.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {hasPrice} from "./layouts.js";
 
@@ -22,7 +21,7 @@ export interface RegionCostRow {
   readonly tcoUsd: number;
   /** The TCO above that of the previous row, rounded like the difference between the displayed amounts. */
   readonly addedUsd: number | null;
-  /** The longest round trip to a workload cluster in another region, or 0 if all are managed locally. */
+  /** The longest known round trip to another region. It is 0 if all are managed locally, and NaN if none is known. */
   readonly roundTripMs: number;
   /** The largest share of the fleet that keeps running unmanaged when a region is lost, from 0 to 1. */
   readonly unmanagedShare: number;
@@ -46,7 +45,7 @@ export function toRegionCostRows(options: readonly RegionOption[], input: Scenar
     monthlyUsd: design.monthly,
     tcoUsd: design.tco,
     addedUsd: index ? ((shown[index] ?? 0) - (shown[index - 1] ?? 0)) / rate : null,
-    roundTripMs: option.roundTrip?.ms ?? 0,
+    roundTripMs: option.roundTrip ? (option.roundTrip.ms ?? Number.NaN) : 0,
     unmanagedShare: option.unmanagedShare,
     meetsRequirements: option.meetsRequirements,
     scenario: structuredClone(applyChanges(input, option.changes))
@@ -55,9 +54,3 @@ export function toRegionCostRows(options: readonly RegionOption[], input: Scenar
 
 export const ROUND_TRIP_HEADING = "Worst round trip";
 export const UNMANAGED_HEADING = "Unmanaged if a region fails";
-
-/** Formats an option's longest round trip, such as "85 ms". */
-export function formatRoundTrip({roundTrip}: RegionOption): string {
-  if (!roundTrip) return "Local";
-  return `${formatNumber(roundTrip.ms)}\u00a0ms${roundTrip.isAssumed ? " (assumed)" : ""}`;
-}

@@ -9,15 +9,18 @@ import {runSteps} from "../analyses/designs/steps.js";
 import {forecastGrowth} from "../analyses/growth/forecast.js";
 import {listSpending, type SpendingRow} from "../analyses/growth/spending.js";
 import {openSavedPlan} from "../analyses/legacy/migrate.js";
+import {type LinkRow, type RegionRow, toLinkRows, toRegionRows} from "../analyses/regions/rows.js";
 import {MAX_SWEEP_SCENARIOS} from "../analyses/sweep/grid.js";
 import {parsePartialDate} from "../common/text/dates.js";
 import {formatNumber} from "../common/text/format.js";
+import type {PlaceFinder} from "../inputs/catalog/gazetteer.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {misplacesDiscount} from "../inputs/scenario/discount.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {parseScenarioObject, validateScenario} from "../inputs/scenario/file.js";
 import {hasRegionalProfiles} from "../inputs/scenario/fleet/profiles.js";
 import {markUnrecorded, type ScenarioWithAlternatives} from "../inputs/scenario/link.js";
+import {locateRegions} from "../inputs/scenario/locate.js";
 import {mergeSettings} from "../inputs/scenario/machine-ratio.js";
 import {resizeRegionList} from "../inputs/scenario/resize-regions.js";
 import {type FieldValidationError, formatFieldValidationError} from "../inputs/scenario/scenario.js";
@@ -43,6 +46,8 @@ export interface RowSource {
   readonly catalog: Catalog;
   /** Returns the catalog with a scenario's price books. The model keeps its caches per catalog, so reuse the result. */
   readonly getPricedCatalog: (input: ScenarioInput) => Catalog;
+  /** Looks up the name of a region that has no location yet. */
+  readonly findPlace: PlaceFinder;
   /** Returns the current ISO date. */
   readonly getToday: () => string;
   /** Finds a valid setting that the plan cannot use. Without this function, the plan ignores such settings. */
@@ -112,6 +117,20 @@ export function listRegionCostRows(
   const {input, catalog} = readScenario(source, scenario, options);
   const fleet = createFleet(input, catalog, resolveToday(source, options));
   return toRegionCostRows(runSteps(compareRegionCounts(fleet)), input);
+}
+
+export function listRegionRows(
+  source: RowSource,
+  scenario: ScenarioInput = {},
+  options: DateOptions = {}
+): RegionRow[] {
+  const {input, catalog} = readScenario(source, scenario, options);
+  return toRegionRows(planBom(input, catalog).ordered, catalog);
+}
+
+export function listLinkRows(source: RowSource, scenario: ScenarioInput = {}, options: DateOptions = {}): LinkRow[] {
+  const {input, catalog} = readScenario(source, scenario, options);
+  return toLinkRows(planBom(input, catalog).ordered, catalog);
 }
 
 export function listSweepRows<Key extends keyof ScenarioInput, Tco extends boolean = false>(
@@ -212,14 +231,17 @@ function loadScenario(source: RowSource, scenario: ScenarioInput, options: DateO
   return openScenario(source, parseScenarioObject(keepLastSpelling(scenario), source.catalog), options);
 }
 
-/** Prepares a parsed scenario. A saved one gets the management clusters that it was saved with. */
+/** Locates and prepares a parsed scenario. A saved one gets the management clusters that it was saved with. */
 export function openScenario(
   source: RowSource,
   parsed: ScenarioWithAlternatives,
   options: DateOptions
 ): PreparedScenario {
-  const priced = source.getPricedCatalog(parsed.input);
-  const {input, catalog} = prepareScenario(parsed.input, priced, resolveToday(source, options));
+  const {input: located, problem} = locateRegions(parsed.input, source.findPlace, source.catalog);
+  if (problem) throw new Error(`regionLocations ${problem}`);
+
+  const priced = source.getPricedCatalog(located);
+  const {input, catalog} = prepareScenario(located, priced, resolveToday(source, options));
   return {input: openSavedPlan(markUnrecorded({...parsed, input}, catalog), catalog), catalog};
 }
 

@@ -11,6 +11,7 @@ import {buildDeploymentPatchTarget, generateDeploymentPatches} from "./controlle
 import {listControllersWithPlannedSettings} from "./controllers/settings.js";
 import {addGeneratedFileHeader} from "./files.js";
 import {formatFlagArgument, omitDefaultSettings} from "./flags.js";
+import {formatManagementTable} from "./management-table.js";
 import {generatePrometheusRuleManifest} from "./monitoring/alerts.js";
 import {listMetricsSites} from "./monitoring/ingestion.js";
 import {generateMonitoringHelmValues} from "./monitoring/kube-state-metrics.js";
@@ -52,6 +53,7 @@ function generateReadme(files: readonly ConfigFile[], context: ConfigAndAlertGen
   const text = renderTextTemplate(getBundledScriptOrManifest(tables.scripts, "readme/sizing.md"), {
     name: escapeMarkdown(plan.scenario.name || "Management cluster"),
     introduction: prependInfeasibilityReason(plan, introduction, catalog),
+    managementTable: formatManagementTable(context),
     nodePools: formatNodePoolTable(listNodePools(context)),
     shards: plan.management.shards > 1 && plan.management.shards,
     hasKubeadm: has("kubeadm/"),

@@ -3,6 +3,7 @@ import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {toFleet} from "../../../src/components/workbook/fleet.js";
 import {createPageRowSource} from "../../../src/components/workbook/row-source.js";
+import {loadBuiltInPlaces} from "../../../src/data/tables.js";
 import {buildBom} from "../../../src/lib/analyses/bom/bom.js";
 import {sumBomLines} from "../../../src/lib/analyses/bom/groups.js";
 import {priceBookIds} from "../../../src/lib/inputs/catalog/price-books.js";
@@ -18,7 +19,7 @@ import {scenario} from "../../support/scenarios.js";
 const today = "2027-01-15";
 const books = await Promise.all(priceBookIds.map((id) => priceBook(id)));
 const source = createPageRowSource(
-  {catalog, books},
+  {catalog, books, places: loadBuiltInPlaces()},
   () => "",
   () => today
 );

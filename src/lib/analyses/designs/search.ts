@@ -337,8 +337,9 @@ function listRelaxations(designs: readonly RankedDesign[], fleet: Fleet): Relaxa
     // Without the requirement, "auto" would no longer keep the design's reserve.
     const reserve = requirement === "survive" && {failoverReserve: design.failoverReserve};
     const changes = {...design.changes, ...reserve, [requirement]: value};
-    const {tco} = design;
-    return {requirement, label, changes, design: design.name, tco};
+    // A longer round trip can need fewer hubs.
+    const {name, tco} = requirement === "maxRttMs" ? assessCandidate(changes, fleet).design : design;
+    return {requirement, label, changes, design: name, tco};
   });
 }
 

@@ -3,7 +3,7 @@
 import type {Formula} from "../../common/engine/formula.js";
 import type {ModelValue} from "../../common/engine/value.js";
 import {defineLazyProperties, figure, lazy, numberEvaluator} from "../../common/engine/value.js";
-import {createManagementClusterCountFormula} from "../../model/placement/placement.js";
+import {createManagementClusterCountFormula} from "../../model/placement/count.js";
 import {countManageableClusters, countNextManagementClusters, getCapacity} from "../../model/plan/capacity.js";
 import {getPlanOrigin} from "../../model/plan/origin.js";
 import {plan} from "../../model/plan/plan.js";

@@ -7,7 +7,7 @@ import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {findResult, omitResult, type UnsealedResult} from "../../inputs/scenario/saved-result.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
 import {plan} from "../../model/plan/plan.js";
-import {getCounts, keepCounts} from "../../model/plan/saved-counts.js";
+import {getCounts, keepClusters} from "../../model/plan/saved-counts.js";
 import {chooseCounts} from "./counts.js";
 import {freezeInputs, LAST_PRICED_VERSION} from "./frozen-inputs.js";
 
@@ -30,4 +30,4 @@ export function readResult(input: ScenarioInput, catalog: Catalog): UnsealedResu
 
 /** Returns a scenario with the management clusters that it was saved with. */
 export const openSavedPlan = (input: ScenarioInput, catalog: Catalog): ScenarioInput =>
-  input.saved ? keepCounts(input, readResult(input, catalog)?.counts, catalog) : input;
+  input.saved ? keepClusters(input, readResult(input, catalog), catalog) : input;

@@ -31,6 +31,7 @@ const lockKeys = [
   "lockHardware",
   "managementClusters",
   "lockedCounts",
+  "keptPlacement",
   "layout",
   "lookahead",
   "server",

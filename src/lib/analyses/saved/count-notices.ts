@@ -3,18 +3,24 @@
 import {sum} from "d3-array";
 import {formatCount, formatNumber} from "../../common/text/format.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
-import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import type {FieldKey, ScenarioInput} from "../../inputs/scenario/fields.js";
 import {scenarioFields} from "../../inputs/scenario/fields.js";
 import type {LostRecord} from "../../inputs/scenario/saved-result.js";
 import {plan} from "../../model/plan/plan.js";
 
-/** Names the setting that `keepCounts()` added, or returns "" if it added none. */
+/** Names the settings that `keepClusters()` added, or returns "" if it added none. */
 export function describeKeptCount(saved: ScenarioInput, opened: ScenarioInput): string {
-  const key = (["minManagementClusters", "managementClusters"] as const).find((each) => saved[each] !== opened[each]);
-  if (!key) return "";
-
-  const count = formatCount(Number(opened[key]), "management clusters");
-  return `Saved with ${count}. The setting "${scenarioFields[key].label}" keeps that number.`;
+  const findAdded = (...keys: FieldKey[]) => keys.find((key) => `${saved[key]}` !== `${opened[key]}`);
+  const count = findAdded("minManagementClusters", "managementClusters");
+  const placement = findAdded("keptPlacement", "placement");
+  return [
+    count &&
+      `Saved with ${formatCount(Number(opened[count]), "management clusters")}. The setting "${scenarioFields[count].label}" keeps that number.`,
+    placement &&
+      `A new plan would have other hubs or assignments. The setting "${scenarioFields[placement].label}" keeps the saved ones.`
+  ]
+    .filter(Boolean)
+    .join(" ");
 }
 
 /** Says that a record is unreadable, or that an edit changed its count. Returns "" for an edit that did not. */

@@ -8,6 +8,7 @@ import {pinDatedGrowth} from "../../model/fleet/calendar.js";
 import type {BomPlan} from "../../model/plan/bom-plan.js";
 import {getPlanOrigin} from "../../model/plan/origin.js";
 import {getCounts} from "../../model/plan/saved-counts.js";
+import {recordPlacement} from "../../model/plan/saved-placement.js";
 import {lockHardware} from "../hardware/edits.js";
 
 /**
@@ -47,5 +48,9 @@ function formatQuery({inputs, today}: BomPlan, result: UnsealedResult | undefine
 }
 
 function recordCounts({inputs, today}: BomPlan): UnsealedResult | undefined {
-  return inputs.approved ? undefined : {counts: getCounts(today)};
+  if (inputs.approved) return undefined;
+
+  // The placement by load never changes, so it needs no record.
+  const canMove = inputs.regions.length > 1 && inputs.placement !== "balanced";
+  return {counts: getCounts(today), ...((canMove || inputs.hubs.length > 0) && {placement: recordPlacement(today)})};
 }

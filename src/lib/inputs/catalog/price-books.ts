@@ -118,7 +118,7 @@ export const priceTableNames = [
 export type PriceTableName = (typeof priceTableNames)[number];
 
 /** Returns the region whose prices apply if the scenario names none. The on-premises book has no regions. */
-export const getDefaultRegion = ({regions}: PriceBook): PriceRegionRow | undefined =>
+export const getDefaultRegion = ({regions}: Pick<PriceBook, "regions">): PriceRegionRow | undefined =>
   regions.find(({isDefault}) => isDefault) ?? regions[0];
 
 export const UNPRICED_REGIONS_FILE = "prices/unpriced-regions.csv";

@@ -13,7 +13,9 @@ import {fleetTableKeys} from "./fleet/table.js";
 import {getSettingEntryLabel} from "./forms/amount-labels.js";
 import {growsOnlyByProfile} from "./forms/growth-model.js";
 import {showListedPrices} from "./input-units.js";
+import {parseKeptHub} from "./kept-placement.js";
 import {formatFieldForDisplay, serializeFieldValue} from "./link.js";
+import {describeLocations, listEnteredLocations} from "./locations.js";
 import {completeScenario, pickNonDefaultFields} from "./scenario.js";
 
 /**
@@ -24,9 +26,11 @@ export function findChangedSettings(baseline: ScenarioInput, input: ScenarioInpu
   const before = completeScenario(baseline, catalog);
   const after = completeScenario(input, catalog);
   const isSet = {...pickNonDefaultFields(baseline, catalog), ...pickNonDefaultFields(input, catalog)};
-  const changed = fieldKeys.filter(
-    (key) => (isSize(key) || key in isSet) && serializeFieldValue(key, before) !== serializeFieldValue(key, after)
-  );
+  const isChanged = (key: FieldKey) =>
+    key === "regionLocations"
+      ? listEnteredLocations(before).join() !== listEnteredLocations(after).join()
+      : serializeFieldValue(key, before) !== serializeFieldValue(key, after);
+  const changed = fieldKeys.filter((key) => (isSize(key) || key in isSet) && isChanged(key));
 
   // The counts say all there is to say about profiles that a slider scaled, and about the target that they add up to.
   if (!changed.includes("classes") || !isResizedFrom(before.classes, after.classes)) return changed;
@@ -87,6 +91,10 @@ function describeStructured(key: FieldKey, scenario: Scenario): string {
     ].includes(key)
   )
     return formatFieldForDisplay(key, scenario);
+  if (key === "regionLocations") return describeLocations(listEnteredLocations(scenario)) || "by name";
+  if (key === "managedFrom") return scenario.managedFrom.map((entry) => entry.replace(":", " from ")).join(", ");
+  if (key === "keptPlacement")
+    return [...new Set(scenario.keptPlacement.map((entry) => parseKeptHub(entry).hub))].join(", ");
   if (key === "pools" && scenario.lockHardware) return formatCount(scenario.pools.length, "pools");
   if (key === "vmSizes" && !scenario.vmSizes.length) return "standard";
   if (key === "server" || key === "vmSizes")

@@ -8,7 +8,8 @@ import {computeFnv1aHash, isObject} from "../../common/text/parse.js";
 import type {Catalog} from "../catalog/tables.js";
 import type {SavedResult, ScenarioInput} from "./fields.js";
 import {scenarioFields} from "./fields.js";
-import {hasFields, isCountIn, isFlag, isNumberIn, isText, optional} from "./record-shape.js";
+import {isKeptHub} from "./kept-placement.js";
+import {hasFields, isCountIn, isFlag, isListOf, isNumberIn, isText, optional} from "./record-shape.js";
 import {completeScenario, omitFieldsWithNoEffect, pickNonDefaultFields} from "./scenario.js";
 
 /** A result without its checksum. */
@@ -20,6 +21,7 @@ const isCount = isCountIn(1, 1_000);
 const checkRecord = hasFields<SavedResult>({
   checksum: isText,
   counts: optional((value) => (isObject(value) && Object.values(value).every((n) => !isCount(n, "")) ? "" : "counts")),
+  placement: optional(isListOf(isKeptHub)),
   isKept: optional(isFlag),
   hardware: optional((value) => (isObject(value) ? "" : "hardware")),
   tco: optional(isNumberIn(0, Number.MAX_SAFE_INTEGER)),

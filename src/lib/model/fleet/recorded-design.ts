@@ -153,12 +153,15 @@ export function restoreDesign(
   );
   if (!byEnvironment.length) return undefined;
 
+  // The user has moved a plan that was approved by load to the nearest hubs.
+  const isReassigned = scenario.placement === "nearest" && scenario.approved && !scenario.approved.placement;
   let numbered = 0;
   const subfleets = byEnvironment.map(([name, entries]) => {
     const {layout, hasStandby} = entries[0] as OwnedClusters;
     const clusters = entries.flatMap((entry) => {
       const pools = restorePools(entry, options);
-      return range(entry.count).map(() => ({id: `mc${++numbered}`, ...toPlacedCluster(entry), pools}));
+      const placed = toPlacedCluster(isReassigned ? {...entry, remoteRegions: []} : entry);
+      return range(entry.count).map(() => ({id: `mc${++numbered}`, ...placed, pools}));
     });
     return {name, layout, clusters, ...(hasStandby && {hasStandby})};
   });

@@ -1,6 +1,6 @@
 // Weighs regions by the management clusters that they fill, because a few large clusters can outweigh many small ones.
 
-import {max} from "d3-array";
+import {max, sum} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
 import {evaluateAsNumbers, lazy, toNumberFromOneSample} from "../../common/engine/value.js";
 import {scenarioFields} from "../../inputs/scenario/fields.js";
@@ -16,8 +16,10 @@ import type {SizedManagementCluster} from "../cluster/size-cluster.js";
 import {sizeManagementClusters} from "../cluster/size-cluster.js";
 import {evaluateCluster, evaluateCounts, meetsLimitsWithAnyPools} from "../evaluation/evaluate-cluster.js";
 import {resolveFailoverReserve} from "../placement/failover-policy.js";
+import {listWeighedAssignments} from "../placement/geography/nearest-hub.js";
+import {findHubs, followsGeography} from "../placement/rule.js";
 import type {ClusterLoad} from "./failover-loads.js";
-import {listLoadsWithout, takeLargestLoad} from "./failover-loads.js";
+import {joinProfiles, listLoadsWithout, listRegionLoads, takeLargestLoad} from "./failover-loads.js";
 
 /** Adds `regionWeights` to the context of a fleet whose regions differ in their mix. */
 export const withRegionWeights = memoize(
@@ -31,6 +33,8 @@ export const withRegionWeights = memoize(
 function weighRegions({scenario, catalog, serverSize, ignoresMachineBenchmark}: SizingContext): number[] {
   const context = {...createSizingContext(scenario, catalog, serverSize), ignoresMachineBenchmark};
   const regions = getRegionLoads(context);
+  if (followsGeography(context)) return weighHubs(listRegionLoads(regions, context), context);
+
   const takesOver = scenario.survive === "region" && resolveFailoverReserve(scenario) !== "none";
   const afterLosses = takesOver ? regions.flatMap((lost) => listLoadsWithout(lost, context)) : [];
 
@@ -42,6 +46,23 @@ function weighRegions({scenario, catalog, serverSize, ignoresMachineBenchmark}: 
       `in ${region.name}`
     );
     return weigh(region.name, largest, context);
+  });
+}
+
+/** By geography, a hub is weighed with the regions that it manages. */
+function weighHubs(loads: ReturnType<typeof listRegionLoads>, context: SizingContext): number[] {
+  const assignments = listWeighedAssignments(findHubs(context), context);
+  return loads.map(({name}, hub) => {
+    const carried = assignments.flatMap((managers): ClusterLoad | [] => {
+      const managed = loads.filter((_, index) => managers[index] === hub);
+      if (!managed.length) return [];
+      return {
+        clusters: sum(managed, ({workloadClusters}) => toNumberFromOneSample(workloadClusters)),
+        machines: sum(managed, ({machines}) => toNumberFromOneSample(machines)),
+        profiles: joinProfiles(managed)
+      };
+    });
+    return carried.length ? weigh(name, takeLargestLoad(carried, `in ${name}`), context) : 0;
   });
 }
 

@@ -20,7 +20,7 @@ import {createSizingContext, type ManagementClusterFleetShare} from "../base/con
 import {findManagementClusterContext} from "../base/environments.js";
 import type {MachineProvisioningSpeed} from "../demand/controllers.js";
 import type {TraceableUnpricedPlan} from "../fleet/size-fleet.js";
-import {splitFleetAmongManagementClusters} from "../placement/placement.js";
+import {splitFleetAmongManagementClusters} from "../placement/fleet-shares.js";
 import {countCloudManagedClusters, hasNoControlPlaneMachines} from "../placement/workload-control-planes.js";
 import {
   type CpuBoundCreationTime,

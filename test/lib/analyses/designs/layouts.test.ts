@@ -101,13 +101,13 @@ describe("the list of layout options", () => {
           expect(option.plan.management.layout).toBe(option.id);
           expect(option.plan.totals).toEqual(plan(option.input, catalog).totals);
           if (option.isCurrent) expect(option.plan.bill).toEqual(current.bill);
-          const {losses, fleetRtt, rtt} = option;
+          const {losses, fleetRtt} = option;
           const shares = (["management-cluster", "region"] as const).map(
             (scope) => findLargestBlastRadius(losses, scope).clusterShare
           );
           for (const share of shares) expect(share > 0 && share <= 1).toBe(true);
           if (option.plan.management.clusters === 1) expect(shares[0]).toBe(1);
-          for (const [path, value] of numbersIn({losses, fleetRtt, rtt}))
+          for (const [path, value] of numbersIn({losses, fleetRtt}))
             expect(Number.isFinite(value) && value >= 0, `${path} is ${value}`).toBe(true);
         }
       }),

@@ -11,7 +11,7 @@ import {formatScenarioFile, parseScenarioFile} from "../../../../src/lib/inputs/
 import {formatScenarioQuery, parseScenarioQuery} from "../../../../src/lib/inputs/scenario/link.js";
 import {attachResult, findResult, type UnsealedResult} from "../../../../src/lib/inputs/scenario/saved-result.js";
 import {type BomPlan, planBom} from "../../../../src/lib/model/plan/bom-plan.js";
-import {getCounts, keepCounts} from "../../../../src/lib/model/plan/saved-counts.js";
+import {getCounts, keepClusters} from "../../../../src/lib/model/plan/saved-counts.js";
 import {onprem} from "../../../support/priced.js";
 
 const fleet: ScenarioInput = {
@@ -49,7 +49,7 @@ function release(machines: number): Catalog {
 
 function open(query: string, catalog: Catalog): BomPlan {
   const {input} = parseScenarioQuery(query, catalog);
-  return planBom(keepCounts(input, findResult(input, catalog)?.counts, catalog), catalog);
+  return planBom(keepClusters(input, findResult(input, catalog), catalog), catalog);
 }
 
 const describeHardware = ({ordered}: BomPlan, catalog: Catalog) => ({
@@ -113,7 +113,7 @@ describe("a newly saved plan", () => {
       {name: "test", share: 0.3}
     ];
     const counts = {production: 1, test: 3};
-    expect(getCounts(planBom(keepCounts({clusters: 300, environments}, counts, onprem), onprem).ordered)).toEqual(
+    expect(getCounts(planBom(keepClusters({clusters: 300, environments}, {counts}, onprem), onprem).ordered)).toEqual(
       counts
     );
   });

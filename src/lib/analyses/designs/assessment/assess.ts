@@ -238,7 +238,9 @@ export function findDrawback(months: readonly CheckedMonth[], catalog: Catalog):
       return formatMessage(catalog, "design/headroom", params);
     }
 
-  const [link] = listSlowLinks((months[0] as CheckedMonth).plan, catalog);
+  // An entered maximum is a requirement, which has its own check.
+  const {plan} = months[0] as CheckedMonth;
+  const [link] = plan.scenario.maxRttMs === "none" ? listSlowLinks(plan, catalog) : [];
   return link ? formatMessage(catalog, "design/latency", {region: link.region}) : "";
 }
 

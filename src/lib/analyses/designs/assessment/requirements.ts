@@ -1,6 +1,6 @@
 // Checks a plan, or every month of a forecast, against the scenario's requirements.
 
-import {cumsum, greatest, sort} from "d3-array";
+import {cumsum, greatest, max, sort} from "d3-array";
 import type {LowPlanHigh} from "../../../common/engine/estimates.js";
 import {getDisplayCurrency} from "../../../common/text/currency.js";
 import {formatCount, formatNumber, formatUsd} from "../../../common/text/format.js";
@@ -8,6 +8,7 @@ import {formatMessage, type MessageKey} from "../../../inputs/catalog/messages.j
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import type {Scenario} from "../../../inputs/scenario/fields.js";
 import {formatForecastDate} from "../../../model/base/forecast-dates.js";
+import {listLinks} from "../../../model/placement/latency.js";
 import type {BomPlan} from "../../../model/plan/bom-plan.js";
 import type {Plan} from "../../../model/plan/plan.js";
 import {
@@ -22,7 +23,7 @@ import {findLastCoveredMonth} from "../../growth/orders/schedule.js";
 import {findRecoveryObstacle, findSurvivalObstacle, survivedFailureLabels} from "./survival.js";
 
 /** The scenario fields that state a requirement, in display order. */
-export const requirementIds = ["survive", "rtoMinutes", "maxBlastRadius", "budget", "totalBudget"] as const;
+export const requirementIds = ["survive", "rtoMinutes", "maxBlastRadius", "maxRttMs", "budget", "totalBudget"] as const;
 export type RequirementId = (typeof requirementIds)[number];
 type NumericRequirementId = Exclude<RequirementId, "survive">;
 /** The requirements that each month must meet on its own. The total budget applies to their sum. */
@@ -73,6 +74,8 @@ interface Measure {
 /** Formats an RTO in whole minutes, so that it can be compared with the requirement at a glance. */
 export const formatMinutes = (minutes: number): string => `${formatNumber(Math.round(minutes))} min`;
 
+const formatMs = (ms: number): string => `${formatNumber(ms)} ms`;
+
 const measures: Readonly<Record<MonthlyRequirementId & NumericRequirementId, Measure>> = {
   rtoMinutes: {
     measure: ({plan}, catalog) => findSlowestRecovery(plan, catalog).minutes,
@@ -84,6 +87,12 @@ const measures: Readonly<Record<MonthlyRequirementId & NumericRequirementId, Mea
     format: (percent) => `${formatNumber(percent)}%`,
     formatExcess: (_, target, plan) =>
       formatCount(countLargestShare(plan) - countAllowedClusters(target, plan), "clusters")
+  },
+  // An unknown round trip misses nothing.
+  maxRttMs: {
+    measure: ({plan}, catalog) => max(listLinks(plan, catalog), ({ms}) => ms) ?? 0,
+    format: formatMs,
+    formatExcess: (ms, target) => formatMs(ms - target)
   },
   budget: {
     measure: getBudgetedUsd,

@@ -15,7 +15,7 @@ import {
   planWithManagementLayout
 } from "./layouts.js";
 
-const layoutOnlyFields = new Set(["fleetRtt", "rtt", "costs", "losses"]);
+const layoutOnlyFields = new Set(["fleetRtt", "costs", "losses"]);
 
 /**
  * Explains how a number in the plan, or in the same fleet's plan for another layout, is calculated.
@@ -43,7 +43,7 @@ export function explainPlanValueInAnyLayout(bomPlan: BomPlan, catalog: Catalog, 
 /**
  * Explains how a number that only the layout comparison shows is calculated, such as a latency or a traffic cost.
  *
- * @param path the dotted path to the number, such as `rtt.0.ms.likely` or `fleetRtt.0.rtt.ms.low`
+ * @param path the dotted path to the number, such as `fleetRtt.0.rtt.ms.low`
  * @throws Error if the path does not lead to a number
  */
 export function explainLayoutComparisonValue(
@@ -58,5 +58,5 @@ export function explainLayoutComparisonValue(
   }));
   const found = getPlanValueAtPath(figures, path.split("."), path);
   if (isExplanation(found)) return found;
-  throw new Error(`${path}: is not a number in the layout comparison; try a path such as rtt.0.ms.likely`);
+  throw new Error(`${path}: is not a number in the layout comparison; try a path such as fleetRtt.0.rtt.ms.likely`);
 }

@@ -5,7 +5,7 @@ import {formatCount, formatNumber} from "../../../common/text/format.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {findNkpEditionRow} from "../../../model/base/guide.js";
 import {resolvePlatformId} from "../../../model/demand/platform.js";
-import {splitFleetAmongManagementClusters} from "../../../model/placement/placement.js";
+import {splitFleetAmongManagementClusters} from "../../../model/placement/fleet-shares.js";
 import type {BomPlan} from "../../../model/plan/bom-plan.js";
 import {replan} from "../../../model/plan/bom-plan.js";
 import type {Plan} from "../../../model/plan/plan.js";

@@ -5,6 +5,7 @@ import type {FieldDefinition} from "../field-kinds.js";
 import {type FieldKey, fieldKeys, type ScenarioInput, scenarioFields} from "../fields.js";
 import {fleetTableKeys} from "../fleet/table.js";
 import {ownedHardwareKeys} from "../hardware-fields.js";
+import {listEnteredLocations} from "../locations.js";
 import {offersGuideSizing} from "../platform.js";
 import {getInfrastructureOption} from "../runs-on.js";
 import {omitSettingsInheritedFromExample} from "../scale-tiers.js";
@@ -52,7 +53,9 @@ export function listChangedSettings(input: ScenarioInput, catalog: Catalog, exam
   const own = example ? omitSettingsInheritedFromExample(input, example) : input;
   const implied = getInfrastructureOption(completeScenario(input, catalog)).input;
   const nonDefault = pickNonDefaultFields(input, catalog);
-  return drawerSettingKeys.filter((key) => key in own && key in nonDefault && !(key in implied));
+  const isAutomatic = (key: FieldKey) =>
+    key in implied || (key === "regionLocations" && !listEnteredLocations(input).length);
+  return drawerSettingKeys.filter((key) => key in own && key in nonDefault && !isAutomatic(key));
 }
 
 /** Lists the blocks of settings outside Advanced: the main settings, followed by the other `changed` ones. */

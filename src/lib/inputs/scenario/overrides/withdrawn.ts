@@ -20,6 +20,7 @@ const removals: readonly Withdrawal[] = [
   ["rule/thanos-max-stream-series", "rule/thanos-stream-series"],
   ["rule/standard-server-(from|premium)", "the serverSize setting"],
   ["rule/nearly-full"],
+  ["layout/rtt-unknown", "the regionRtt setting"],
   // Rules replaced these price comparisons. Only the migration of an older plan reads them.
   ["rule/early-tier-(from|vcpu|saving)", "the observabilityNodes and controllerNodes settings"],
   ["rule/(hub-split-(vcpu|saving)|failover-saving)", "the minManagementClusters setting"],
