@@ -10,6 +10,7 @@ import {resolvePriceBookIds} from "../../src/lib/inputs/scenario/scenario.js";
 import {type Plan, plan} from "../../src/lib/model/plan/plan.js";
 import {logUniformReal} from "../support/distributions.js";
 import {catalog} from "../support/library.js";
+import {inCities} from "../support/places.js";
 import {catalogs} from "../support/priced.js";
 
 /** A scenario whose machine count follows its cluster count. */
@@ -61,7 +62,11 @@ const regionOptions = [
   inRegions(1 / 3, 1 / 3, 1 / 3),
   inRegions(0.25, 0.25, 0.25, 0.25),
   inRegions(0.4, 0.3, 0.2, 0.1),
-  inRegions(0.2, 0.2, 0.2, 0.2, 0.2)
+  inRegions(0.2, 0.2, 0.2, 0.2, 0.2),
+  inCities({Frankfurt: 0.7, Sydney: 0.3}),
+  inCities(["London", "Amsterdam", "Paris"]),
+  inCities({Ashburn: 0.4, Dublin: 0.3, Singapore: 0.2, "Sao Paulo": 0.1}),
+  inCities(["Tokyo", "Chicago", "Frankfurt", "Osaka", "prod"])
 ];
 
 const providers = [

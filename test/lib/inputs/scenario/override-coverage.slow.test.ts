@@ -9,8 +9,8 @@ import {buildDesignReport} from "../../../../src/lib/analyses/designs/report.js"
 import {analyzeZoneClusterAndRegionOutages} from "../../../../src/lib/analyses/failure/failure.js";
 import {approvePlan} from "../../../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
+import {toLinkRows} from "../../../../src/lib/analyses/regions/rows.js";
 import {listUntestedScaleWarnings, sizeWorkloadCluster} from "../../../../src/lib/analyses/workload/workload.js";
-import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
 import type {Catalog} from "../../../../src/lib/inputs/catalog/tables.js";
 import {
   addOnOperatorIds,
@@ -29,7 +29,6 @@ import {
 import {findOverrideReplacement} from "../../../../src/lib/inputs/scenario/overrides/withdrawn.js";
 import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";
 import {widenPromqlRangeWindows} from "../../../../src/lib/model/demand/targets.js";
-import {listRegionPairRtts} from "../../../../src/lib/model/placement/latency.js";
 import {countManageableClusters} from "../../../../src/lib/model/plan/capacity.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {estimateCreationAndUpgradeTimes} from "../../../../src/lib/model/rollout/rollout.js";
@@ -38,6 +37,7 @@ import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {generateSchedulerConfig} from "../../../../src/operations/config/control-plane.js";
 import {contextFor} from "../../../support/config-context.js";
 import {catalog, reference} from "../../../support/library.js";
+import {inCities} from "../../../support/places.js";
 import {catalogs} from "../../../support/priced.js";
 
 const offered = indexOverridableParameters(catalog);
@@ -72,7 +72,8 @@ const scenarios: ScenarioInput[] = [
   ...["aws", "azure"].map((provider) => ({clusters: 20, provider, centraliseMetrics: true})),
   {clusters: 20, provider: "gcp", managedControlPlane: true, centraliseMetrics: true},
   ...[2, 3].map((copies) => ({hosts: "new", centraliseMetrics: true, prices: {"onprem/replication-factor": copies}})),
-  {clusters: 300, environments: [{name: "production"}, {name: "staging"}]}
+  {clusters: 300, environments: [{name: "production"}, {name: "staging"}]},
+  {clusters: 3_000, ...inCities(["Frankfurt", "London", "Chicago", "Sydney"])}
 ].map((input) => validateScenario(input));
 
 /** The first is read only by the health check of a running cluster. */
@@ -126,7 +127,7 @@ function computeAllResults(tracked: Catalog): void {
     scheduleUpgradeStages(planned, priced);
     if (!input.regions) continue;
 
-    evaluateAsNumbers(() => listRegionPairRtts(planned.scenario, priced));
+    toLinkRows(planned, priced);
     JSON.stringify(answerLayoutQuestions({...input, horizon: 1}, priced, "2026-12-28"));
   }
 

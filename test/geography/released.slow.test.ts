@@ -1,0 +1,139 @@
+// Checks that nothing that runs moves: plans from release 0.10.0, and new ones after the anchors or places change.
+
+import {readFileSync} from "node:fs";
+import {describe, expect, test} from "vitest";
+import {readDataFile} from "../../src/data/read-data.js";
+import {createFleet} from "../../src/lib/analyses/designs/candidates/settings.js";
+import {listPlacementOffers} from "../../src/lib/analyses/designs/offers/placement.js";
+import {runSteps} from "../../src/lib/analyses/designs/steps.js";
+import {approvePlan} from "../../src/lib/analyses/growth/approve.js";
+import {forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
+import {openSavedPlan} from "../../src/lib/analyses/legacy/migrate.js";
+import {memoize} from "../../src/lib/common/engine/memoize.js";
+import {listLoadedPriceBooks, withPriceBooks} from "../../src/lib/inputs/catalog/catalog-prices.js";
+import {loadCatalog} from "../../src/lib/inputs/catalog/load.js";
+import type {Catalog} from "../../src/lib/inputs/catalog/tables.js";
+import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
+import {parseScenarioFile} from "../../src/lib/inputs/scenario/file.js";
+import {
+  formatScenarioQuery,
+  markUnrecorded,
+  parseScenarioQuery,
+  type ScenarioWithAlternatives
+} from "../../src/lib/inputs/scenario/link.js";
+import {listRegionsAcrossEnvironments} from "../../src/lib/model/placement/placement.js";
+import {plan} from "../../src/lib/model/plan/plan.js";
+import {prepareScenario} from "../../src/lib/model/plan/prepare.js";
+import {getCatalog} from "../sizing-properties/fleets.js";
+import {commandLine} from "../support/cli-files.js";
+import {catalog} from "../support/library.js";
+import {inCities, locate} from "../support/places.js";
+import {openParsed, SAVED_ON, withRecord} from "../support/saved-plans.js";
+
+/** A region's name, management clusters, hub and workload clusters. */
+type Region = readonly [string, number, string, number];
+
+interface Saved {
+  readonly flags: string;
+  readonly regions: readonly Region[];
+  readonly link: string;
+  readonly file: object;
+  readonly approved?: object;
+  readonly approvedRegions?: readonly Region[];
+  readonly locked?: object;
+  readonly lockedRegions?: readonly Region[];
+}
+
+const TODAY = "2027-01-04";
+
+// These anchors turn the world inside out: the slowest route becomes the fastest.
+const {catalog: reversed} = await loadCatalog((file) =>
+  file === "layouts/anchor-rtts.csv"
+    ? readDataFile(file).replace(/^([^,]+\/[^,]+),([\d.]+)/gm, (_, id, ms) => `${id},${Math.max(1, 400 - ms)}`)
+    : readDataFile(file)
+);
+const reverse = memoize((priced: Catalog) => withPriceBooks(reversed, listLoadedPriceBooks(priced)));
+
+function listRegions(parsed: ScenarioWithAlternatives, today = TODAY, priced = getCatalog(parsed.input)): Region[] {
+  const {catalog: dated} = prepareScenario(parsed.input, priced, today);
+  const opened = openSavedPlan(markUnrecorded({...parsed, input: locate(parsed.input)}, dated), dated);
+  return listRegionsAcrossEnvironments(plan(opened, dated).management).map((region) => [
+    region.name,
+    region.managementClusters,
+    region.managedFrom,
+    region.workloadClusters
+  ]);
+}
+
+const parse = (file: object) => parseScenarioFile(JSON.stringify(file), catalog);
+const toLink = (input: ScenarioInput) => parseScenarioQuery(formatScenarioQuery(input, catalog), catalog);
+
+describe("a plan from release 0.10.0", () => {
+  const lines = readFileSync("test/released/saved-0.10.0.jsonl", "utf8").trim().split("\n");
+  const plans: Saved[] = lines.map((line) => JSON.parse(line));
+
+  test.each(plans)("keeps its hubs and assignments: $flags", ({link, file, regions}) => {
+    const linked = parseScenarioQuery(link, catalog);
+    expect(listRegions(linked)).toEqual(regions);
+    expect(listRegions(linked, TODAY, reverse(getCatalog(linked.input)))).toEqual(regions);
+    expect(listRegions(toLink(locate(openParsed(linked))))).toEqual(regions);
+    expect(listRegions(parse(file), "2028-01-04")).toEqual(regions);
+    expect(listRegions(parse({...file, currency: {CHF: 0.85}}))).toEqual(regions);
+  });
+
+  test.each(plans)("keeps them in an approval or a lock: $flags", (saved) => {
+    const parsed = parse(saved.approved ?? saved.locked ?? {});
+    for (const today of [TODAY, "2028-01-04"])
+      expect(listRegions(parsed, today)).toEqual(saved.approvedRegions ?? saved.lockedRegions);
+  });
+
+  test.each(plans)("keeps them with its flags and --placement balanced: $flags", async ({flags, regions}) => {
+    const files = {read: (file: string) => readFileSync(file, "utf8"), today: TODAY};
+    const {output} = await commandLine(`plan ${flags} --placement balanced --format json`, {}, files);
+    const kept: readonly {name: string; managementClusters: number; managedFrom: string}[] =
+      listRegionsAcrossEnvironments(JSON.parse(output).management);
+    expect(kept.map(({name, managementClusters, managedFrom}) => [name, managementClusters, managedFrom])).toEqual(
+      regions.map((region) => region.slice(0, 3))
+    );
+  });
+
+  test("is offered the nearest hubs, with the clusters to migrate", () => {
+    // It manages Switzerland's 20 clusters from Australia.
+    const input = openParsed(parse(plans[0]?.file ?? {}));
+    const [offer, ...others] = runSteps(listPlacementOffers(createFleet(input, getCatalog(input), TODAY)));
+    expect(others).toEqual([]);
+    expect(offer?.note).toMatch(/\b20 (workload )?clusters/);
+    expect(plan({...input, ...offer?.changes}, getCatalog(input)).management.regions[2]).toMatchObject({
+      name: "switzerlandnorth",
+      managedFrom: "westeurope"
+    });
+  });
+});
+
+describe("a plan from this release", () => {
+  const fleet: ScenarioInput = {
+    clusters: 300,
+    survive: "region",
+    ...inCities({Frankfurt: 0.4, Chicago: 0.2, Singapore: 0.1, Tokyo: 0.1, Dallas: 0.1, Sydney: 0.1})
+  };
+  const priced = getCatalog(fleet);
+  const regions = listRegions({input: fleet, alternatives: []} as never, SAVED_ON);
+
+  test("follows changed anchors until it is saved", () => {
+    expect(listRegions(toLink(fleet), SAVED_ON, reverse(priced))).not.toEqual(regions);
+  });
+
+  test.each([
+    ["saved", () => withRecord(fleet)],
+    ["approved", () => ({...fleet, ...approvePlan(forecastGrowth(fleet, priced, SAVED_ON))})]
+  ])("keeps its hubs and assignments under other anchors once it is %s", (_, keep) => {
+    expect(listRegions(toLink(keep()), SAVED_ON, reverse(priced))).toEqual(regions);
+  });
+
+  test("keeps its locations if the gazetteer changes", async () => {
+    const texts = {"plan.json": JSON.stringify({schema: "headroom.scenario/2", version: 18, ...withRecord(fleet)})};
+    const run = async (files = {}) =>
+      (await commandLine("plan --scenario plan.json --format json", texts, files)).output;
+    expect(await run({loadPlaces: () => []})).toBe(await run());
+  });
+});
