@@ -168,13 +168,14 @@ describe("plan --format scenario", () => {
       machinesPerCluster: 25,
       provider: "vsphere",
       regions: ["fra", "ams"],
+      regionLocations: ["fra:~50.1/8.7/Frankfurt am Main/DE", "ams:~52.4/4.9/Amsterdam/NL"],
       hosts: "new",
       currency: {EUR: 0.92},
       server: ["R660=32x512:7.68TB@14500EUR"],
       start: "2026-12-01",
       saved: expect.objectContaining({counts: {"": 1}})
     });
-    expect(text.split("\n").findIndex((line) => line.includes('"saved"'))).toBe(11);
+    expect(text.split("\n").findIndex((line) => line.includes('"saved"'))).toBe(12);
   });
 
   test.each([flags, "--clusters 7 --machines 100 --regions a:0.7,b:0.3@eu-west-1 --provider eks", "--machines 3000"])(

@@ -15,7 +15,6 @@ import {quantityInPriceTierFormula} from "../../src/lib/model/cost/pricing.js";
 import {withoutOrder} from "../../src/lib/model/plan/bom-plan.js";
 import {buildTraceablePlan, plan} from "../../src/lib/model/plan/plan.js";
 import {traceCreationAndUpgradeTimes} from "../../src/lib/model/rollout/rollout.js";
-import {catalogWithCoordinates} from "../lib/analyses/designs/region-coordinates.js";
 import {catalog, priceBook, pricedCatalog, reference} from "../support/library.js";
 import {scenarioPresets} from "../support/presets.js";
 import {scenario} from "../support/scenarios.js";
@@ -97,13 +96,11 @@ describe("explanation formulas", () => {
     const regions = ["us-east-1", "us-west-2"].map((priceRegion) => ({name: priceRegion, share: 0.5, priceRegion}));
     for (const layout of ["multi", "regional", "hierarchical"] as const) {
       const planned = evaluateWithExplanations(() =>
-        buildTraceablePlan({clusters: 1_300, regions, layout, residency: ["us-east-1"]}, catalogWithCoordinates)
+        buildTraceablePlan({clusters: 1_300, regions, layout, residency: ["us-east-1"]}, catalog)
       );
-      check(evaluateWithExplanations(() => computeLayoutBlastRadiusAndLatency(planned, catalogWithCoordinates)));
-      for (const loss of evaluateWithExplanations(() =>
-        computeBlastRadiusPerFailureDomain(planned, catalogWithCoordinates)
-      ))
-        check(evaluateWithExplanations(() => analyzeOutageImpactAndRecovery(loss, planned, catalogWithCoordinates)));
+      check(evaluateWithExplanations(() => computeLayoutBlastRadiusAndLatency(planned, catalog)));
+      for (const loss of evaluateWithExplanations(() => computeBlastRadiusPerFailureDomain(planned, catalog)))
+        check(evaluateWithExplanations(() => analyzeOutageImpactAndRecovery(loss, planned, catalog)));
     }
     const losses: ScenarioInput[] = [
       {clusters: 900, priceBook: "aws", layout: "regional", regions},

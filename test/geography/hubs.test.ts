@@ -53,8 +53,8 @@ describe("a manufacturer with 14 plants", () => {
 
   test("fails the gate if its chosen hubs miss an entered maximum", async () => {
     const line = "plan --scenario plants.json --hubs Frankfurt,Chicago --fail-on requirements --max-rtt-ms";
-    expect((await commandLine(`${line} 100`, {}, files)).exitCode).toBeTruthy();
-    expect((await commandLine(`${line} 200`, {}, files)).exitCode).toBeFalsy();
+    expect((await commandLine(`${line} 100`, {}, files)).over).toMatch(/ms/);
+    expect((await commandLine(`${line} 200`, {}, files)).over).toBe("");
   });
 });
 
@@ -112,12 +112,13 @@ describe("a SaaS fleet with EU data residency", async () => {
   });
 });
 
-test("a plan says when a residency group's metrics leave it", () => {
-  const fleet: ScenarioInput = {clusters: 300, centraliseMetrics: true, ...inCities(["Chicago", "Paris", "Milan"])};
-  const group = {...fleet, residency: ["Paris+Milan"]};
-  const buckets = bom(group).filter(({tier}) => tier === "object-storage");
-  const staysInGroup = buckets.some(({region}) => region !== "Chicago");
-  expect(listCodes(group).includes("metrics-residency")).toBe(!staysInGroup);
+test("a residency group's metrics stay in it, or the plan says that they leave", () => {
+  const cities = inCities(["Chicago", "Paris", "Milan"]);
+  const fleet: ScenarioInput = {clusters: 300, centraliseMetrics: true, residency: ["Paris+Milan"], ...cities};
+  const buckets = plan(fleet).bill.filter(({role}) => role === "object-storage");
+  expect(buckets.map(({region}) => region)).toEqual(["global", expect.stringMatching(/Paris|Milan/)]);
+  expect(listCodes(fleet)).not.toContain("metrics-residency");
+  expect(listCodes({...fleet, layout: "centralized"})).toContain("metrics-residency");
 });
 
 describe("the nearest hub", () => {

@@ -108,9 +108,9 @@ describe("an estimated round trip", () => {
     "--provider azure --regions westeurope,japaneast",
     "--provider vsphere --regions London,Sydney"
   ])("fails the soft gate over 200 ms: %s", async (flags) => {
-    const {output, exitCode} = await commandLine(`plan ${flags} --fail-on soft --format json`);
+    const {output, over} = await commandLine(`plan ${flags} --fail-on soft --format json`);
     expect(JSON.parse(output).notices).toContainEqual(expect.objectContaining({code: "latency"}));
-    expect(exitCode).toBeTruthy();
+    expect(over).not.toBe("");
   });
 
   test("has a range, and gives way to an entered one", () => {
@@ -133,10 +133,8 @@ describe("an unknown round trip", () => {
   });
 
   test.each(["London,prod", "prod,London,Sydney"])("is reported, and fails no gate: %s", async (names) => {
-    const {output, exitCode} = await commandLine(
-      `plan --regions ${names} --max-rtt-ms 50 --fail-on soft --format table`
-    );
-    expect(exitCode).toBeFalsy();
+    const {output, over} = await commandLine(`plan --regions ${names} --max-rtt-ms 50 --fail-on soft --format table`);
+    expect(over).toBe("");
     expect(output).toContain("[round-trip-unknown]");
     expect(output).not.toContain("[latency]");
   });

@@ -88,7 +88,7 @@ describe("a plan from release 0.10.0", () => {
   });
 
   test.each(plans)("keeps them with its flags and --placement balanced: $flags", async ({flags, regions}) => {
-    const files = {read: (file: string) => readFileSync(file, "utf8"), today: TODAY};
+    const files = {read: (file: string) => readFileSync(`test/fixtures/${file}`, "utf8"), today: TODAY};
     const {output} = await commandLine(`plan ${flags} --placement balanced --format json`, {}, files);
     const kept: readonly {name: string; managementClusters: number; managedFrom: string}[] =
       listRegionsAcrossEnvironments(JSON.parse(output).management);

@@ -120,7 +120,7 @@ describe("the provider and regions", () => {
     ],
     [
       "vsphere",
-      "eu-west-1,vsphere",
+      "vsphere,eu-west-1",
       [
         ...inCloud("a", "AWSCluster", {region: "eu-west-1"}),
         cluster("b", "VSphereCluster"),

@@ -323,8 +323,8 @@ describe("the location", () => {
   });
 
   test("has no regions if there are too many, and says so", async () => {
-    const items = Array.from({length: 11}, (_, index) => inCloud(`c${index}`, "AWSCluster", `r${index}`)).flat();
-    expect((await importList("classes", toList(items))).said).toMatch(/at most 10.*add --provider aws$/s);
+    const items = Array.from({length: 51}, (_, index) => inCloud(`c${index}`, "AWSCluster", `r${index}`)).flat();
+    expect((await importList("classes", toList(items))).said).toMatch(/at most 50.*add --provider aws$/s);
   });
 
   test("is reported as unknown, unless the user chose a provider", async () => {

@@ -47,7 +47,7 @@ export function formatManagementSection(
 /** Names the place that each region was matched with, so that a wrong match can be seen. */
 function describeMatches(plan: Plan, catalog: Catalog): string {
   const matches = toRegionRows(plan, catalog).flatMap(({name, location}) =>
-    location && plan.scenario.regionLocations.some((entry) => entry.startsWith(`${name}:`))
+    location && location !== name && plan.scenario.regionLocations.some((entry) => entry.startsWith(`${name}:`))
       ? `${name} (${location})`
       : []
   );

@@ -13,10 +13,10 @@ const warns = (...args: Parameters<typeof planIn>) =>
   listWarnings(planIn(...args)).some(({code}) => code === "latency");
 
 describe("the latency limit", () => {
-  // Frankfurt and Sydney are about 16,500 km apart: 2 × 16,500 × 1.55 / 200 + 2 = 258 ms.
+  // Microsoft measures about 250 ms between Frankfurt and Sydney.
   test("names the region that is too far from its management cluster", () => {
     expect(listSlowLinks(planIn(["Frankfurt", "Virginia", "Sydney"]), aws)).toMatchObject([
-      {region: "Sydney", manager: "Frankfurt", ms: expect.closeTo(258, -1), maxMs: 200, isEstimated: true}
+      {region: "Sydney", manager: "Frankfurt", ms: expect.closeTo(250, -1), maxMs: 200}
     ]);
   });
 
@@ -27,8 +27,8 @@ describe("the latency limit", () => {
     expect(warns(["a", "b"], {regionRtt: {"a/b": ms}})).toBe(expected);
   });
 
-  test("ignores a region of unknown location, whatever round trip is assumed for it", () => {
-    expect(warns(["Frankfurt", "plant-7"], {overrides: {"layout/rtt-unknown": 240}})).toBe(false);
+  test("ignores a region of unknown location", () => {
+    expect(warns(["Frankfurt", "plant-7"], {maxRttMs: 10})).toBe(false);
   });
 
   test("ignores a region that has its own management cluster", () => {

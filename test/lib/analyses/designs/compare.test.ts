@@ -13,8 +13,8 @@ import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {evaluate} from "../../../support/explanation-checker.js";
 import {collectExplanationInputs} from "../../../support/explanation-inputs.js";
 import {catalog, pricedCatalog} from "../../../support/library.js";
+import {inCities} from "../../../support/places.js";
 import {numberedRegions} from "./fleets.js";
-import {catalogWithCoordinates} from "./region-coordinates.js";
 
 const regions = ["a", "b", "c", "d"].map((name) => ({name, share: 0.25}));
 
@@ -36,22 +36,21 @@ describe("layout comparison", () => {
     {clusters: 1_500, regions: numberedRegions(3), residency: ["r2"], regionRtt: {"r1/r3": 120}},
     {
       clusters: 300,
-      regions: ["us-east-1", "us-west-2"].map((priceRegion) => ({name: priceRegion, share: 0.5, priceRegion}))
-    }
+      provider: "aws",
+      regions: ["us-east-1", "us-east-2"].map((priceRegion) => ({name: priceRegion, share: 0.5, priceRegion}))
+    },
+    {clusters: 300, ...inCities(["Leeds", "Osaka"])}
   ];
-
-  const rttPaths = ["rtt.0.ms.low", "rtt.0.ms.likely"];
 
   const numberAt = (from: unknown, path: string) =>
     path.split(".").reduce((value, key) => (value as Record<string, unknown>)[key], from);
 
   test("traces each RTT to scenario inputs and data table cells that cite a source", () => {
     for (const input of inputs) {
-      for (const option of planAllLayouts(input, catalogWithCoordinates)) {
-        const regionPaths = (option.plan.scenario.regions.length ?? 1) > 1 ? rttPaths : [];
-        const fleetPaths = option.fleetRtt.length ? ["fleetRtt.0.rtt.ms.high"] : [];
-        for (const path of [...regionPaths, ...fleetPaths]) {
-          const explanation = explainLayoutComparisonValue(option, path, catalogWithCoordinates);
+      for (const option of planAllLayouts(input, catalog)) {
+        const known = option.fleetRtt.flatMap(({rtt}, index) => (rtt.ms ? `fleetRtt.${index}.rtt.ms` : []));
+        for (const path of known.flatMap((ms) => [`${ms}.low`, `${ms}.likely`, `${ms}.high`])) {
+          const explanation = explainLayoutComparisonValue(option, path, catalog);
           expect(explanation.value, path).toBe(numberAt(option, path));
           expect(evaluate(explanation)).toBe(explanation.value);
           for (const leaf of collectExplanationInputs(explanation)) {
@@ -64,15 +63,15 @@ describe("layout comparison", () => {
   });
 
   test("shows the distance formula behind an estimated RTT", () => {
-    const [option] = planAllLayouts(inputs[2] ?? {}, catalogWithCoordinates);
+    const [option] = planAllLayouts(inputs[2] ?? {}, catalog);
     if (!option) throw new Error("no option");
-    const explanation = explainLayoutComparisonValue(option, "rtt.0.ms.likely", catalogWithCoordinates);
+    const explanation = explainLayoutComparisonValue(option, "fleetRtt.0.rtt.ms.likely", catalog);
     expect(explanation.formula).toBe("2 × distance × path factor / km/ms + fixed delay");
     expect(explanation.terms?.[0]?.terms?.map(({cell}) => `${cell?.row} ${cell?.column}`)).toEqual([
       "aws/us-east-1 latitude",
       "aws/us-east-1 longitude",
-      "aws/us-west-2 latitude",
-      "aws/us-west-2 longitude"
+      "aws/us-east-2 latitude",
+      "aws/us-east-2 longitude"
     ]);
   });
 

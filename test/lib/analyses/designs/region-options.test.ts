@@ -18,12 +18,12 @@ describe("the cost by number of regions", () => {
   });
 
   test("lists every count in order, with this plan among them", () => {
-    expect(options.map(({managementRegions}) => managementRegions.join(""))).toEqual(["a", "ab", "abc", "abcd"]);
+    expect(options.map(({managementRegions}) => managementRegions.join(""))).toEqual(["a", "ac", "acd", "abcd"]);
     expect(options.map(({isCurrent}) => isCurrent)).toEqual([true, false, false, false]);
   });
 
   test("gives the worst round trip, and the share that a lost region leaves unmanaged", () => {
-    expect(options.map(({roundTrip}) => roundTrip?.ms)).toEqual([120, 120, 30, undefined]);
+    expect(options.map(({roundTrip}) => roundTrip?.ms)).toEqual([120, 30, 10, undefined]);
     expect(options.map(({unmanagedShare}) => unmanagedShare)).toEqual([0.75, 0.25, 0.25, 0]);
   });
 

@@ -66,9 +66,9 @@ describe("sweep axis parsing", () => {
     expect(cells(parseRegionCountAxis("4"))).toEqual([4]);
   });
 
-  test("rejects a region count that is not a whole number from 1 to 10", () => {
-    expect(() => parseRegionCountAxis("1..11")).toThrow("must be a whole number from 1 to 10, got 11");
-    expect(() => parseRegionCountAxis("many")).toThrow('must be a whole number from 1 to 10, got "many"');
+  test("rejects a region count that is not a whole number from 1 to 50", () => {
+    expect(() => parseRegionCountAxis("1..51")).toThrow("must be a whole number from 1 to 50, got 51");
+    expect(() => parseRegionCountAxis("many")).toThrow('must be a whole number from 1 to 50, got "many"');
   });
 });
 

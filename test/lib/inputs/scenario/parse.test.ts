@@ -224,9 +224,7 @@ describe("region list parsing", () => {
     expect(problem("westeurope northeurope")).toBe(
       'must be comma-separated, got "westeurope northeurope" (use westeurope,northeurope, or westeurope northeurope:1 for a single region)'
     );
-    expect(problem("us:70,eu:30")).toBe(
-      'must have shares greater than 0 and at most 1, got 70 (use 0.7 or 70%) for "us"'
-    );
+    expect(problem("us:70,eu:30")).toBe('must have shares from 0 to 1, got 70 (use 0.7 or 70%) for "us"');
   });
 
   test("preserves names with spaces or digits, but rejects a bare number in links", () => {

@@ -30,7 +30,7 @@ describe("a handwritten scenario", () => {
 
   test.each([
     [{centralizeMetrics: true, centraliseMetrics: false}, "centralizeMetrics is the same setting as centraliseMetrics"],
-    [{regions: 11}, "regions"],
+    [{regions: 51}, "regions"],
     [{clusers: 5}, "Did you mean clusters?"],
     [
       {clusters: 10, machines: 50, machinesPerCluster: 7},
