@@ -41,6 +41,7 @@ import {
 } from "../operations/config/versions.js";
 import {targetConfigFilesAtManagementCluster} from "../operations/selected-cluster.js";
 import type {ParsedCommand} from "./arguments.js";
+import {keepFolderPlacement} from "./config-placement.js";
 import {type CliEnvironment, formatJsonOutput, type PartialCommandResult} from "./environment.js";
 import {getExitCode} from "./exit-codes.js";
 import {parseFlagChoice} from "./flags.js";
@@ -52,7 +53,7 @@ import type {CliInvocation} from "./invocation.js";
 export async function runConfigCommand(call: CliInvocation): Promise<PartialCommandResult> {
   const {command, files: io, today} = call;
   validateOnlyFlag(command);
-  const input = await buildScenarioFromFlagsAndFiles(call);
+  const input = await keepFolderPlacement(await buildScenarioFromFlagsAndFiles(call), call);
   const problem = findVersionProblem(completeScenario(input, call.catalog), (key) => `--${toFlagName(key)}`);
   if (problem) throw new Error(problem);
 

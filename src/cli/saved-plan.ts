@@ -89,7 +89,10 @@ function choosesCount({command: {input, approvedFile, name, scaleTier}, snapshot
   return isChosen !== undefined || snapshots.length > 0 || name === "sweep";
 }
 
-async function withListPrices(input: ScenarioInput, {catalog, files, today}: CliInvocation): Promise<PreparedScenario> {
+export async function withListPrices(
+  input: ScenarioInput,
+  {catalog, files, today}: CliInvocation
+): Promise<PreparedScenario> {
   const books = await Promise.all(resolvePriceBookIds(input).map((id) => files.book(id)));
   return prepareScenario(input, withPriceBooks(catalog, books), today);
 }

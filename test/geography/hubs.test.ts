@@ -4,7 +4,7 @@ import {readFileSync} from "node:fs";
 import {rollup} from "d3-array";
 import {describe, expect, test} from "vitest";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
-import {bom, links, parseScenario, plan, regions} from "../../src/library.js";
+import {bom, forecast, links, parseScenario, plan, regions} from "../../src/library.js";
 import {generateConfigFiles} from "../../src/operations/config/files.js";
 import {commandLine, commandOutput} from "../support/cli-files.js";
 import {inCities} from "../support/places.js";
@@ -118,7 +118,7 @@ test("a residency group's metrics stay in it, or the plan says that they leave",
   const buckets = plan(fleet).bill.filter(({role}) => role === "object-storage");
   expect(buckets.map(({region}) => region)).toEqual(["global", expect.stringMatching(/Paris|Milan/)]);
   expect(listCodes(fleet)).not.toContain("metrics-residency");
-  expect(listCodes({...fleet, layout: "centralized"})).toContain("metrics-residency");
+  expect(listCodes({...fleet, layout: "multi"})).toContain("metrics-residency");
 });
 
 describe("the nearest hub", () => {
@@ -221,4 +221,24 @@ describe("the table of management clusters", () => {
     };
     expect(generateConfigFiles(pricedContextFor(fleet)).find(({path}) => path === "README.md")?.text).toMatch(row);
   });
+});
+
+test("a standby does not count as an active management cluster as the fleet grows", () => {
+  const fleet: ScenarioInput = {
+    clusters: 900,
+    survive: "management-cluster",
+    failoverReserve: "standby",
+    minManagementClusters: 10,
+    scaleOutAt: 156,
+    ...inCities(["Chicago", "Paris"])
+  };
+  // Each region reaches fewer than 780 clusters, which five management clusters of 156 can carry.
+  const last = forecast(fleet, options).at(-1);
+  expect(last?.clusters).toBeLessThanOrEqual(2 * 780);
+  expect(last?.managementClusters).toBe(2 * 5 + 1);
+});
+
+test("a sweep has no column for the locations that Headroom finds", async () => {
+  const getHeader = async (names: string) => (await commandLine(`sweep --clusters 10,20 --regions ${names}`)).lines[0];
+  expect(await getHeader("Chicago,Paris")).toBe(await getHeader("a,b"));
 });

@@ -236,6 +236,13 @@ const isOrigin = (line: string): boolean => [ORIGIN, LEGACY_ORIGIN].some((origin
 /** Returns whether the text has the header of a generated manifest or script. */
 export const hasGeneratedHeader = (text: string): boolean => text.split("\n").some(isOrigin);
 
+/** Returns the link, from its "?", of the plan that generated a manifest or script, or `undefined` if its header has none. */
+export const findOriginAddress = (text: string): string | undefined =>
+  text
+    .split("\n")
+    .find(isOrigin)
+    ?.match(/: configuration(\S+)/)?.[1];
+
 /**
  * Adds a comment header to a manifest or script, with its description and the share link of the plan that generated it.
  */

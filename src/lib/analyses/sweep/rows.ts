@@ -53,7 +53,7 @@ export interface SweepRunInputs {
 function* generateRows({grid, shard, catalog, books, today}: SweepRunInputs): Generator<SweepRow> {
   const planScenario = createSweepPlanner(catalog, books, today);
   const common = Object.fromEntries(
-    listFixedSweepFields(grid).map((key) => [toColumnName(key), getInputCell(key, grid.fixed)])
+    listFixedColumns(grid).map((key) => [toColumnName(key), getInputCell(key, grid.fixed)])
   );
   const {from, to} = getShardIndexRange(countSweepScenarios(grid), shard);
 
@@ -124,9 +124,14 @@ function byClass(name: string, getCell: (plan: Plan, limitClass: LimitSeverity) 
 
 const alwaysShown = ["clusters", "machines", "priceBook"] as const satisfies readonly FieldKey[];
 
+/** Headroom adds these settings by itself, so they would shift the columns of an unchanged command. */
+const neverShown: readonly FieldKey[] = ["regionLocations", "placement", "keptPlacement"];
+
+const listFixedColumns = (grid: SweepGrid) => listFixedSweepFields(grid).filter((key) => !neverShown.includes(key));
+
 /** Lists the output column names of a sweep. All shards have the same columns. */
 function listSweepColumns(grid: SweepGrid): string[] {
-  const inputs = [...grid.axes.map(({flag}) => flag), ...alwaysShown, ...listFixedSweepFields(grid)].map(toColumnName);
+  const inputs = [...grid.axes.map(({flag}) => flag), ...alwaysShown, ...listFixedColumns(grid)].map(toColumnName);
   return [...new Set(["row", ...inputs, ...Object.keys(resultColumns)])];
 }
 

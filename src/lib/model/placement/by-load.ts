@@ -10,6 +10,7 @@ import type {SizingContext} from "../base/context.js";
 import {listRelativeLoads} from "../base/region-loads.js";
 import {
   applyChosenManagers,
+  countKeptActive,
   type Fleet,
   findKeptHub,
   type HubChoice,
@@ -41,7 +42,7 @@ function chooseHubs({scenario}: Fleet): HubChoice {
 
 /** Appends the kept hubs to a list of first management clusters, and then each one's further management clusters. */
 function addKeptClusters(first: readonly number[], scenario: Scenario): number[] {
-  const kept = listKeptHubs(scenario).flatMap(({hub, count}) =>
+  const kept = countKeptActive(scenario).flatMap(({hub, count}) =>
     toIndexes([hub], scenario).map((index) => ({index, count}))
   );
   const opened = [...first, ...kept.flatMap(({index}) => (first.includes(index) ? [] : index))];

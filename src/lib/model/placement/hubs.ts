@@ -3,7 +3,7 @@
 
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {hasRegionalProfiles} from "../../inputs/scenario/fleet/profiles.js";
-import type {KeptHub} from "../../inputs/scenario/kept-placement.js";
+import {type KeptHub, listKeptHubs} from "../../inputs/scenario/kept-placement.js";
 import {parseManagers} from "../../inputs/scenario/region-fields.js";
 import {isConfined, mayServe} from "../../inputs/scenario/residency.js";
 import type {SizingContext} from "../base/context.js";
@@ -118,4 +118,10 @@ export function findKeptHub(region: number, kept: readonly KeptHub[], scenario: 
     kept.flatMap(({hub, regions}) => (regions.includes(name) ? hub : [])),
     scenario
   )[0];
+}
+
+/** Lists the kept hubs with their active management clusters. The first hub's record also counts a standby. */
+export function countKeptActive(scenario: Scenario): KeptHub[] {
+  const standby = Number(resolveFailoverReserve(scenario) === "standby");
+  return listKeptHubs(scenario).map((kept, index) => (index ? kept : {...kept, count: kept.count - standby}));
 }

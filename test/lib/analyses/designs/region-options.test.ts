@@ -24,7 +24,7 @@ describe("the cost by number of regions", () => {
 
   test("gives the worst round trip, and the share that a lost region leaves unmanaged", () => {
     expect(options.map(({roundTrip}) => roundTrip?.ms)).toEqual([120, 30, 10, undefined]);
-    expect(options.map(({unmanagedShare}) => unmanagedShare)).toEqual([0.75, 0.25, 0.25, 0]);
+    expect(options.map(({unmanagedShare}) => unmanagedShare)).toEqual([0.75, 0.5, 0.25, 0]);
   });
 
   test("names every region that is managed remotely", () => {

@@ -2,9 +2,9 @@
 
 import {max, range, sum} from "d3-array";
 import {memoize} from "../../../common/engine/memoize.js";
-import {listKeptHubs} from "../../../inputs/scenario/kept-placement.js";
 import {
   countFewestHubs,
+  countKeptActive,
   type Fleet,
   type HubChoice,
   listRequiredRegions,
@@ -98,7 +98,7 @@ function listCandidates({order, built, free}: HubOrder, needed: number, fleet: F
 /** Lists the hub of each of the first management clusters. Those that are required or kept come before any new hub. */
 function listFirstClusters(allowed: readonly number[], needed: number, {scenario}: Fleet): number[] {
   const confined = listRequiredRegions(scenario);
-  const kept = new Map(listKeptHubs(scenario).map(({hub, count}) => [hub, count]));
+  const kept = new Map(countKeptActive(scenario).map(({hub, count}) => [hub, count]));
   const countOwn = (hub: number) =>
     Math.max(confined.filter((index) => index === hub).length, kept.get(scenario.regions[hub]?.name ?? "") ?? 0);
 
