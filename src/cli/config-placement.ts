@@ -27,7 +27,7 @@ export async function keepFolderPlacement(input: ScenarioInput, call: CliInvocat
   const parsed = parseScenarioQuery(query, catalog);
   const former = await withListPrices(locateRegions(parsed.input, call.findPlace, catalog).input, call);
   const before = openSavedPlan(markUnrecorded({...parsed, input: former.input}, former.catalog), former.catalog);
-  const ordered = command.input.regions || command.scenario ? input : keepOrder(input, listRegionNames(before));
+  const ordered = command.input.classes ? keepOrder(input, listRegionNames(before)) : input;
   const updated = await withListPrices(ordered, call);
   const kept = keepPlacement(before, updated.input, updated.catalog);
   if (kept.keptPlacement)

@@ -71,7 +71,7 @@ function findCountSettings(input: ScenarioInput, counts: Counts, catalog: Catalo
 }
 
 /**
- * Returns the setting that keeps a plan's hubs and assignments for an updated fleet, such as a list that was imported
+ * Returns the settings that keep a plan's hubs and assignments for an updated fleet, such as a list that was imported
  * again. It is empty if they stay anyway, or if the updated fleet lacks a hub's region.
  */
 export function keepPlacement(before: ScenarioInput, after: ScenarioInput, catalog: Catalog): ScenarioInput {
@@ -83,7 +83,11 @@ export function keepPlacement(before: ScenarioInput, after: ScenarioInput, catal
   const names = listRegionNames(updated.scenario);
   if (!listHubNames(planned.management).every((hub) => names.includes(hub))) return {};
 
-  const kept = {keptPlacement: recordPlacement(planned)};
+  // Only the placement by load can leave the home without a management cluster.
+  const kept: ScenarioInput = {
+    keptPlacement: recordPlacement(planned),
+    ...(!planned.management.regions[0]?.managementClusters && {placement: "balanced"})
+  };
   const listAssignments = (each: Plan) =>
     listRegionsAcrossEnvironments(each.management).map(({managedFrom}) => managedFrom);
   return isSameData(listAssignments(updated), listAssignments(plan({...after, ...kept}, catalog))) ? {} : kept;
