@@ -8,7 +8,6 @@ import {
   isFirstOrderLineId
 } from "../lib/analyses/bom/bom.js";
 import {type BomColumn, bomCostColumns, bomHardwareColumns} from "../lib/analyses/bom/columns.js";
-import {getTotalDiskGiBExplanationPath} from "../lib/analyses/bom/explain.js";
 import {
   type BomGroup,
   type BomGrouping,
@@ -19,6 +18,7 @@ import {
   groupBom,
   sumBomLines
 } from "../lib/analyses/bom/groups.js";
+import {getTotalDiskGiBExplanationPath} from "../lib/analyses/bom/paths.js";
 import {hasPaidHardware, isUpfrontAdjusted} from "../lib/analyses/bom/upfront.js";
 import type {OverviewPageGrowthForecast} from "../lib/analyses/queries/overview.js";
 import {type Currency, formatCurrencyAmount} from "../lib/common/text/currency.js";

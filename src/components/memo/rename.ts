@@ -1,7 +1,7 @@
 // Lets the user rename an option in its column heading.
 
 import type {AnalyzedCandidatePlan} from "../../lib/analyses/compare/memo.js";
-import {MAX_SAVED_NAME_LENGTH} from "../../lib/inputs/scenario/file.js";
+import {MAX_SAVED_NAME_LENGTH} from "../../lib/inputs/scenario/file-kinds.js";
 import {createButton, el} from "../dom.js";
 import {addOption, replaceOption} from "../state/options.js";
 import {type DecisionMemoState, toOption} from "./follow-memo.js";

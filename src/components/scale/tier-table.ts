@@ -2,7 +2,8 @@
 // data loader.
 
 import type {ScaleTierCostRow} from "../../data/scale-tier-table.js";
-import {explainPlanOrBomNumberAtPath, getTotalDiskGiBExplanationPath} from "../../lib/analyses/bom/explain.js";
+import {explainPlanOrBomNumberAtPath} from "../../lib/analyses/bom/explain.js";
+import {getTotalDiskGiBExplanationPath} from "../../lib/analyses/bom/paths.js";
 import {type Currency, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatCount, formatNumber, upperFirst} from "../../lib/common/text/format.js";
 import type {ScalingGuideTierRow} from "../../lib/inputs/catalog/schemas.js";

@@ -2,7 +2,6 @@
 
 import {getErrorMessage} from "../../lib/common/text/parse.js";
 import {type ScenarioInput, scenarioFields} from "../../lib/inputs/scenario/fields.js";
-import {formatScenarioFile, parseScenarioFile} from "../../lib/inputs/scenario/file.js";
 import {isManifest, isYaml} from "../../lib/inputs/scenario/file-kinds.js";
 import {
   type ParsedScenarioQuery,
@@ -32,6 +31,8 @@ import type {ScenarioStore} from "../state/store.js";
 import {isSavedWebPage} from "../state/today.js";
 import {formatShareUrl, isServedLocally} from "../state/url.js";
 
+const loadFileFormat = () => import("../../lib/inputs/scenario/file.js");
+
 /**
  * Creates the File menu. The `open` callback must open a workbook and report any parsing errors.
  */
@@ -47,7 +48,7 @@ export function createFileMenu(
       if (text === undefined || isClusterList(text)) return openFleetTable(store, file);
 
       const json = isYaml(text) ? (await import("../../importers/scenario-yaml.js")).convertYamlScenario(text) : text;
-      const parsed = parseScenarioFile(json, catalog);
+      const parsed = (await loadFileFormat()).parseScenarioFile(json, catalog);
       await open({...parsed, input: importBook(parsed), problems: []}, `Opened ${file.name}.`);
     } catch (error) {
       store.notify(`${file.name}: ${getErrorMessage(error)}. No settings were changed.`);
@@ -117,6 +118,7 @@ async function saveFile(store: ScenarioStore): Promise<void> {
   const {input, comparison} = await recordWorkbook(store, "file");
   // A saved web page has no memo, so it passes on the options that it was saved with.
   const compared = [readSiteComparison() || comparison, formatMemoText()].filter(Boolean).join("&");
+  const {formatScenarioFile} = await loadFileFormat();
   downloadFile(name, formatScenarioFile(pickChosenFields(input, catalog), findResult(input, catalog), compared));
   store.notify(`Saved as ${name}.`);
 }

@@ -17,7 +17,7 @@ import {
   type ScalingGuideDiskTargets,
   selectThroughputField
 } from "../../lib/analyses/bom/disk-targets.js";
-import {getEtcdDiskTargetExplanationPath, getPerDiskGiBExplanationPath} from "../../lib/analyses/bom/explain.js";
+import {getEtcdDiskTargetExplanationPath, getPerDiskGiBExplanationPath} from "../../lib/analyses/bom/paths.js";
 import {findCloudDiskPerformance} from "../../lib/analyses/bom/volume-limits.js";
 import {evaluateAsNumbers} from "../../lib/common/engine/value.js";
 import {formatNumber} from "../../lib/common/text/format.js";

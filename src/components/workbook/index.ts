@@ -11,8 +11,7 @@ import {type CsvCell, formatCsv, formatDecimal} from "../../lib/common/text/form
 import {priceBookIds} from "../../lib/inputs/catalog/price-books.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {FieldKey, ScenarioInput} from "../../lib/inputs/scenario/fields.js";
-import {describeUnknownField} from "../../lib/inputs/scenario/file.js";
-import {findSettingKey} from "../../lib/inputs/scenario/short-forms.js";
+import {describeUnknownField, findSettingKey} from "../../lib/inputs/scenario/short-forms.js";
 import type {BomRow, DesignRow, ForecastRow} from "../../lib/outputs/notebook-rows.js";
 import type {RegionCostRow} from "../../lib/outputs/region-rows.js";
 import type * as RowFunctions from "../../lib/outputs/row-functions.js";

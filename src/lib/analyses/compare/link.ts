@@ -3,7 +3,7 @@
 import {quoteForMessage} from "../../common/text/parse.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {EarlierReleaseResults} from "../../inputs/scenario/earlier-release.js";
-import {MAX_SAVED_NAME_LENGTH} from "../../inputs/scenario/file.js";
+import {MAX_SAVED_NAME_LENGTH} from "../../inputs/scenario/file-kinds.js";
 import type {AlternativeScenarioInterpretation} from "../../inputs/scenario/link.js";
 import {
   formatScenarioQuery,

@@ -8,8 +8,8 @@ import {type FieldKey, type Scenario, scenarioFields} from "../../inputs/scenari
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {isSizedForGrowth} from "../../model/plan/bom-plan.js";
 import {getPurchasedServerCount} from "../../model/plan/hardware.js";
-import {getTotalDiskGiBExplanationPath} from "../bom/explain.js";
 import {type BomTotals, groupBom, sumBomLines} from "../bom/groups.js";
+import {getTotalDiskGiBExplanationPath} from "../bom/paths.js";
 import {listDesignRisks} from "../decision/design-risks.js";
 import {getLayoutRowName} from "../designs/candidates/named.js";
 import {failureScopes} from "../failure/losses.js";

@@ -47,3 +47,6 @@ export function rejectOversizedFile(content: Readonly<Record<string, unknown>>):
   const subject = isOversized(content) ? "it" : Object.keys(content).find((key) => isOversized(content[key]));
   if (subject) throw new Error(`is too large for a scenario, because ${subject} has more than 20,000 entries`);
 }
+
+/** The longest name of a saved scenario or an option. */
+export const MAX_SAVED_NAME_LENGTH = 80;

@@ -9,12 +9,11 @@ import {
   unwrapParseResult,
   withErrorPrefix
 } from "../../common/text/parse.js";
-import {suggestClosestName} from "../../common/text/suggest.js";
 import type {Catalog} from "../catalog/tables.js";
 import {lacksStartDate} from "./dated-growth.js";
 import type {EarlierReleaseResults} from "./earlier-release.js";
-import {type FieldKey, fieldKeys, type ScenarioInput, scenarioFields} from "./fields.js";
-import {isWebPage, rejectOtherFile, rejectOversizedFile} from "./file-kinds.js";
+import {type FieldKey, type ScenarioInput, scenarioFields} from "./fields.js";
+import {isWebPage, MAX_SAVED_NAME_LENGTH, rejectOtherFile, rejectOversizedFile} from "./file-kinds.js";
 import {withoutRegionTotals} from "./fleet/json-form.js";
 import {findGrowthFieldKey} from "./growth-fields.js";
 import {
@@ -52,7 +51,7 @@ import {
   omitFieldsAtDerivedDefaults,
   resolvePriceBookId
 } from "./scenario.js";
-import {expandShortForms, implyGrowthMode, settingAliases} from "./short-forms.js";
+import {describeUnknownField, expandShortForms, implyGrowthMode} from "./short-forms.js";
 import {nameOwnBook, readPlanFromPage} from "./site-plan.js";
 
 export const scenarioSchemaId = "headroom.scenario/2";
@@ -240,11 +239,6 @@ export function validateScenario(object: Readonly<Record<string, unknown>>, cata
   return input;
 }
 
-export function describeUnknownField(key: string): string {
-  const closest = suggestClosestName(key, [...fieldKeys, ...settingAliases.keys()]);
-  return `${JSON.stringify(key)} is not a valid scenario field${closest ? `. Did you mean ${closest}?` : ""}`;
-}
-
 export const growthSettingsFileSchemaId = "headroom.growth-input/1";
 
 /**
@@ -310,7 +304,6 @@ export interface SavedScenarios {
 }
 
 const SAVED_SCENARIOS_SCHEMA_ID = "headroom.saved/1";
-export const MAX_SAVED_NAME_LENGTH = 80;
 const MAX_SAVED_QUERY_LENGTH = 20_000;
 
 /** Parses the list of scenarios in browser storage. It reports invalid text in `problem` instead of throwing. */

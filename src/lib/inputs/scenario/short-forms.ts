@@ -1,6 +1,7 @@
 // Rewrites a handwritten scenario into its stored form, so that files, links and the library accept what flags accept.
 
 import {isObject} from "../../common/text/parse.js";
+import {suggestClosestName} from "../../common/text/suggest.js";
 import {type FieldKey, fieldKeys, findFieldKey, type ScenarioInput, scenarioFields, toFlagName} from "./fields.js";
 import {modernizeLegacyFlagName, toLegacyFlagValue} from "./flag-names.js";
 import {findInfrastructureOptionByName} from "./runs-on.js";
@@ -65,3 +66,8 @@ function expandValue(key: FieldKey, value: unknown): unknown {
 /** Selects the "milestones" growth mode for settings that list milestones and no mode. */
 export const implyGrowthMode = (input: ScenarioInput): ScenarioInput =>
   input.milestones?.length ? {mode: "milestones", ...input} : input;
+
+export function describeUnknownField(key: string): string {
+  const closest = suggestClosestName(key, [...fieldKeys, ...settingAliases.keys()]);
+  return `${JSON.stringify(key)} is not a valid scenario field${closest ? `. Did you mean ${closest}?` : ""}`;
+}

@@ -1,10 +1,10 @@
 import {describe, expect, test} from "vitest";
 import {findScalingGuideDiskTargets, listDiskRequirements} from "../../../../src/lib/analyses/bom/disk-targets.js";
+import {explainPlanOrBomNumberAtPath} from "../../../../src/lib/analyses/bom/explain.js";
 import {
-  explainPlanOrBomNumberAtPath,
   getEtcdDiskTargetExplanationPath,
   getPerDiskGiBExplanationPath
-} from "../../../../src/lib/analyses/bom/explain.js";
+} from "../../../../src/lib/analyses/bom/paths.js";
 import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {onprem} from "../../../support/priced.js";

@@ -1,0 +1,218 @@
+// Renders the panel that explains how a clicked number was calculated.
+
+import {groups} from "d3-array";
+import {html} from "htl";
+import {explainPlanOrBomNumberAtPath} from "../lib/analyses/bom/explain.js";
+import {toJsonPath} from "../lib/analyses/explain/json-paths.js";
+import {convertDollarAmountsInText, getDisplayCurrency} from "../lib/common/text/currency.js";
+import {formatQuantity, formatUpToTenDecimals, upperFirst} from "../lib/common/text/format.js";
+import type {Catalog} from "../lib/inputs/catalog/tables.js";
+import {findFieldKey, scenarioFields} from "../lib/inputs/scenario/fields.js";
+import {findOverridableScenarioEntry} from "../lib/inputs/scenario/overrides/targets.js";
+import type {Explanation} from "../lib/model/base/explanation.js";
+import {getOverrideStore, getSiteRootUrl, readOnlyPlans, registeredPlans} from "./explain.js";
+import {createOverrideEditor} from "./override-editor.js";
+
+const title = html`<h2 id="explain-title"></h2>`;
+const tree = html`<div class="tree"></div>`;
+const close = html`<button type="button" class="quiet" aria-label="Close explanation" onclick=${() => panel.close()}>×</button>`;
+const panel: HTMLDialogElement = html<HTMLDialogElement>`<dialog class="explain" aria-labelledby="explain-title"><header>${title}${close}</header>${tree}</dialog>`;
+let activePath = "";
+let activePlanName = "";
+/**
+ * Whether each node of the formula tree is expanded, so that a redraw can restore it. A node's key is the path of
+ * labels from the root.
+ */
+const expandedEntries = new Map<string, boolean>();
+
+/** Opens the panel beside a number. */
+export function openPanel(number: HTMLElement): void {
+  expandedEntries.clear();
+  activePath = number.dataset.explain ?? "";
+  activePlanName = number.closest<HTMLElement>("[data-plan]")?.dataset.plan ?? "";
+  document.getElementById("observablehq-main")?.append(panel);
+  render();
+  if (!panel.open) panel.show();
+  anchorPanel(number.getBoundingClientRect());
+  close.focus({preventScroll: true});
+}
+
+document.addEventListener("keydown", ({key}) => {
+  if (key === "Escape" && panel.open) panel.close();
+});
+panel.addEventListener("close", () => {
+  const planSelector = activePlanName && `[data-plan="${CSS.escape(activePlanName)}"] `;
+  document
+    .querySelector<HTMLElement>(`${planSelector}[data-explain="${CSS.escape(activePath)}"]`)
+    ?.focus({preventScroll: true});
+});
+
+const PANEL_GAP = 8;
+
+/** Places the explanation panel below the clicked number, or above it if there is more space there. */
+function anchorPanel({left, top, bottom}: DOMRect): void {
+  const isBelow = innerHeight - bottom >= top;
+  const x = Math.max(PANEL_GAP, Math.min(left, document.documentElement.clientWidth - panel.offsetWidth - PANEL_GAP));
+  panel.style.setProperty("--left", `${x}px`);
+  panel.style.setProperty("--top", isBelow ? `${bottom + PANEL_GAP}px` : "auto");
+  panel.style.setProperty("--bottom", isBelow ? "auto" : `${innerHeight - top + PANEL_GAP}px`);
+  panel.style.setProperty("--space", `${(isBelow ? innerHeight - bottom : top) - 2 * PANEL_GAP}px`);
+}
+
+/** Redraws the open explanation panel after the plan changes, keeping its scroll position and keyboard focus. */
+export function refreshPanel(planName: string): void {
+  if (!panel.open || planName !== activePlanName) return;
+
+  const {scrollTop} = panel;
+  const editedId = document.activeElement?.closest<HTMLElement>("[data-override]")?.dataset.override;
+  render();
+  panel.scrollTop = scrollTop;
+  if (!editedId) return;
+  const button = tree.querySelector<HTMLElement>(`[data-override="${CSS.escape(editedId)}"] button`);
+  (button ?? close).focus({preventScroll: true});
+}
+
+function render(): void {
+  const registered = registeredPlans.get(activePlanName);
+  if (!registered) return;
+
+  try {
+    const explanation = (registered.explain ?? explainPlanOrBomNumberAtPath)(
+      registered.plan,
+      registered.catalog,
+      activePath
+    );
+    const currency = getDisplayCurrency(registered.plan.inputs);
+    const inUsd = formatQuantity(explanation.value, explanation.unit);
+    const converted = convertDollarAmountsInText(inUsd, currency);
+    const conversion = `Prices are in USD: ${inUsd} at ${formatUpToTenDecimals(currency.rate)} ${currency.code} per USD.`;
+
+    title.textContent = `Why ${converted}?`;
+    tree.replaceChildren(
+      converted === inUsd ? "" : html`<p class="aside">${conversion}</p>`,
+      html`<ul>${renderEntry(explanation, registered.catalog, 0)}</ul>`,
+      renderUnderlyingParameters(explanation, registered.catalog),
+      renderPaths(explanation, toJsonPath(activePath, registered.plan))
+    );
+  } catch {
+    title.textContent = "This value is no longer in the plan"; // The inputs changed after the number was clicked.
+    tree.replaceChildren();
+  }
+}
+
+/** Renders the number's CLI path and the data file cell of each parameter, which only contributors and scripts need. */
+function renderPaths(explanation: Explanation, path: string): HTMLElement {
+  const list = html`<ul></ul>`;
+  const listCells = () => {
+    const terms = new Set([explanation]);
+    for (const term of terms) for (const operand of term.terms ?? []) terms.add(operand);
+    const cells = [...terms].flatMap(({label, cell}) =>
+      cell ? `${label}: data/${cell.file} (row ${cell.row}, column ${cell.column})` : []
+    );
+    list.replaceChildren(...[...new Set(cells)].map((text) => html`<li>${text}</li>`));
+  };
+  return html`<details class="aside paths" ontoggle=${listCells}><summary>CLI path and data files</summary><code>headroom explain ${path}</code>${list}</details>`;
+}
+
+const OPEN_LEVELS = 2;
+const MAX_LISTED_PARAMETERS = 6;
+
+/**
+ * Renders a short list of the model parameters behind a number, so that users can find them without expanding its
+ * formula tree. It takes them from the initially collapsed levels, shallowest first. Returns "" if there are none.
+ */
+function renderUnderlyingParameters(explanation: Explanation, catalog: Catalog): HTMLElement | string {
+  // This is a breadth-first search: the map grows while it is being iterated.
+  const levels = new Map([[explanation, 0]]);
+  for (const [{terms = []}, level] of levels) for (const term of terms) levels.set(term, levels.get(term) ?? level + 1);
+
+  const cells = [...levels].flatMap(([term, level]) => (term.cell && level > OPEN_LEVELS ? term : []));
+  const nearest = groupIdenticalTerms(cells).slice(0, MAX_LISTED_PARAMETERS);
+  if (!nearest.length) return "";
+  return html`<div><h3>Underlying parameters</h3><ul>${nearest.map(([cell]) => renderEntry(cell, catalog, 1))}</ul></div>`;
+}
+
+function renderEntry(
+  explanation: Explanation,
+  catalog: Catalog,
+  level: number,
+  count = 1,
+  parentPath = ""
+): HTMLElement {
+  const {place, label, value, unit, terms, substituted, formula} = explanation;
+  const [onlyTerm] = /^[\d.]+$/.test(substituted ?? "") ? (terms ?? []) : [];
+  // Skip a sum of one term, which adds no information and would hide that term's formula.
+  if (onlyTerm?.terms) return renderEntry(onlyTerm, catalog, level, count, parentPath);
+
+  const locationPrefix = place ? `${place}${count > 1 ? ` and ${count - 1} more` : ""}: ` : "";
+  const head = html`<span>${locationPrefix}${label} <b>${formatQuantity(value, unit)}</b></span>`;
+  if (!terms) return html`<li>${head} ${renderOrigin(explanation, catalog)}${renderEditor(explanation, catalog)}</li>`;
+
+  const path = `${parentPath}/${place}:${label}`;
+  const isExpanded = expandedEntries.get(path) ?? level < OPEN_LEVELS;
+  const list = html`<ul></ul>`;
+  const renderTerms = () => {
+    if (!list.childElementCount)
+      list.append(
+        ...groupIdenticalTerms(terms).map(([term, times]) => renderEntry(term, catalog, level + 1, times, path))
+      );
+  };
+  const onToggle = ({target}: Event) => {
+    expandedEntries.set(path, (target as HTMLDetailsElement).open);
+    renderTerms();
+  };
+  if (isExpanded) renderTerms();
+
+  const formulaLine =
+    formula && new Set(terms.map((term) => term.label)).size === terms.length
+      ? html`<span class="formula">${formula}</span>`
+      : "";
+  return html`<li><details open=${isExpanded} ontoggle=${onToggle}><summary>${head}</summary>${formulaLine}<span class="formula">= ${substituted}</span>${list}</details></li>`;
+}
+
+function renderEditor(term: Explanation, catalog: Catalog): HTMLElement | string {
+  const {plan} = registeredPlans.get(activePlanName) ?? {};
+  const target = plan && !readOnlyPlans.has(plan) && findOverridableScenarioEntry(term, catalog);
+  const store = getOverrideStore();
+  return target && store ? createOverrideEditor(target, store) : "";
+}
+
+/** Merges and counts a formula's identical operands, so that 30 equally sized management clusters become one entry. */
+function groupIdenticalTerms(terms: readonly Explanation[]): [Explanation, number][] {
+  const same = groups(terms, ({label, value, substituted}) => `${label}|${value}|${substituted}`);
+  return same.map(([, all]) => [all[0] as Explanation, all.length]);
+}
+
+const kindNames: Readonly<Record<string, string>> = {
+  measured: "Measured",
+  published: "Published",
+  guide: "From an unofficial guide",
+  estimate: "Estimated"
+};
+
+/**
+ * Renders where a value in a formula comes from: the user's override, a scenario setting or a cited source. A citation
+ * includes its date and evidence.
+ */
+function renderOrigin({field, source = "", section, ...facts}: Explanation, {sources}: Catalog): HTMLElement {
+  if (facts.defaultValue !== undefined)
+    return html`<span class="origin"><b>Your value.</b> The default is ${formatQuantity(facts.defaultValue, facts.unit, formatUpToTenDecimals)}.</span>`;
+
+  if (field) {
+    const key = findFieldKey(field);
+    return html`<span class="origin">Setting: ${key ? scenarioFields[key].label : field}</span>`;
+  }
+
+  const {kind, measuredRange, asOf, confidence, why} = facts;
+  const row = sources.find(({id}) => id === source);
+  const link = html`<a href=${`${getSiteRootUrl()}pages/measurements.html#${source}`}>${row?.title ?? source}</a>`;
+  const reason = why ? `. ${upperFirst(why).replace(/\.?$/, ".")}` : "";
+  const details = [
+    kind && (kindNames[kind] ?? kind),
+    asOf ?? row?.date,
+    confidence && `Confidence: ${confidence}`,
+    measuredRange && `Evidence: ${measuredRange}`
+  ];
+  return html`<span class="origin">${link}${section && `, ${section}`}${reason}
+    <small>${details.filter(Boolean).join(" · ")}</small></span>`;
+}
