@@ -9,6 +9,7 @@ const reexportedInterfaces: Readonly<Record<string, readonly string[]>> = {
   "src/lib/common/engine/value.ts": ["Explanation"],
   "src/lib/analyses/risk/summary.ts": ["Summary", "Chance"],
   "src/lib/analyses/risk/risk.ts": ["LimitRisk"],
+  "src/lib/analyses/regions/rows.ts": ["RegionRow", "LinkRow"],
   "src/lib/outputs/notebook-rows.ts": [
     "CostColumns",
     "HardwareColumns",
