@@ -108,7 +108,7 @@ function drawFleet(random: Random): ScenarioInput {
 /** Deals the choices into a few scenarios, so that none gets two values for one setting. */
 function coverChoices(provider: (typeof coveredProviders)[number], random: Random): ScenarioInput[] {
   const hands: ScenarioInput[] = range(SCENARIOS_PER_PROVIDER).map(() => ({}));
-  const choices = listChoices().filter(([key]) => !locationKeys.includes(key));
+  const choices = listChoices().filter(([key]) => !locationKeys.includes(key) && key !== "placement");
 
   for (const [key, value] of shuffler(random)(choices)) {
     const settings = {...prerequisites[key], [key]: value};
@@ -142,8 +142,29 @@ function combineFeatures(random: Random): ScenarioInput[] {
   });
 }
 
+const inCities: ScenarioInput = {
+  ...inRegions(0.4, 0.3, 0.2, 0.1),
+  regionLocations: ["r1:50.1/8.7/Frankfurt", "r2:41.9/-87.6/Chicago", "r3:1.3/103.9/Singapore", "r4:51.5/-0.1/London"]
+};
+
+/** Tries each placement rule on regions that have locations, without which they are the same. */
+function coverPlacements(provider: (typeof coveredProviders)[number], random: Random): ScenarioInput[] {
+  const requirements: ScenarioInput[] = [{}, {survive: "region"}, {maxRttMs: 100}, {residency: ["r1+r4"]}];
+  return (["nearest", "balanced"] as const).map((placement) => ({
+    ...drawFleet(random),
+    ...inCities,
+    ...pick(requirements, random),
+    provider,
+    placement
+  }));
+}
+
 /** Returns about 300 scenarios. */
 export function generateScenarios(): ScenarioInput[] {
   const random = randomLcg(0.5);
-  return [...coveredProviders.flatMap((provider) => coverChoices(provider, random)), ...combineFeatures(random)];
+  return [
+    ...coveredProviders.flatMap((provider) => coverChoices(provider, random)),
+    ...combineFeatures(random),
+    ...coveredProviders.flatMap((provider) => coverPlacements(provider, random))
+  ];
 }

@@ -177,7 +177,7 @@ describe("explanation formulas", () => {
         "common/engine/apportion.ts createMinPeakLoadSplitFormula: apportioned",
         "common/engine/apportion.ts createWeightedSplitFormula: apportioned",
         "inputs/catalog/distance.ts greatCircleDistanceFormula: distance",
-        "model/placement/placement.ts createManagementClusterCountFormula: searched",
+        "model/placement/count.ts createManagementClusterCountFormula: searched",
         "model/rollout/scale-out.ts creationTimeLinearCoefficientFormula: fitted",
         "model/rollout/scale-out.ts creationTimeQuadraticCoefficientFormula: fitted",
         "model/tiers/etcd.ts createEtcdHardwareGuideVcpuFormula: looked-up",

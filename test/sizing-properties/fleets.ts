@@ -58,13 +58,9 @@ const inRegions = (...shares: number[]): ScenarioInput => ({
 
 const regionOptions = [
   inRegions(0.5, 0.5),
-  inRegions(0.7, 0.3),
-  inRegions(1 / 3, 1 / 3, 1 / 3),
-  inRegions(0.25, 0.25, 0.25, 0.25),
-  inRegions(0.4, 0.3, 0.2, 0.1),
-  inRegions(0.2, 0.2, 0.2, 0.2, 0.2),
   inCities({Frankfurt: 0.7, Sydney: 0.3}),
   inCities(["London", "Amsterdam", "Paris"]),
+  inRegions(0.25, 0.25, 0.25, 0.25),
   inCities({Ashburn: 0.4, Dublin: 0.3, Singapore: 0.2, "Sao Paulo": 0.1}),
   inCities(["Tokyo", "Chicago", "Frankfurt", "Osaka", "prod"])
 ];

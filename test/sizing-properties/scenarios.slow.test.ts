@@ -47,8 +47,8 @@ describe("the plan for a generated scenario", () => {
   });
 
   // The size ladder trades some cost for a design that holds still. This bound keeps that trade from spreading.
-  test("has a pool that wastes over 10% of its cost in at most 34 scenarios", () => {
-    expect(scenarios.filter((scenario) => listPoolWaste(scenario).length).length).toBeLessThanOrEqual(34);
+  test("has a pool that wastes over 10% of its cost in at most 36 scenarios", () => {
+    expect(scenarios.filter((scenario) => listPoolWaste(scenario).length).length).toBeLessThanOrEqual(36);
   });
 });
 

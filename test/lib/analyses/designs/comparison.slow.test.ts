@@ -34,7 +34,13 @@ const listMainTcos = ({rows}: LayoutComparison) => rows.slice(0, 3).map(({offer}
 describe("1,200 clusters in three regions of AWS", () => {
   const regions = Object.entries({us: 0.5, eu: 0.3, apac: 0.2}).map(([name, share]) => ({name, share}));
   // As in a saved plan, apac gets its management cluster only when the fleet needs a third.
-  const input: ScenarioInput = {clusters: 1_200, provider: "aws", regions, lookahead: "first-period"};
+  const input: ScenarioInput = {
+    clusters: 1_200,
+    provider: "aws",
+    regions,
+    lookahead: "first-period",
+    placement: "balanced"
+  };
   const comparison = compare(input, "ranked");
   const {rows} = comparison;
 
