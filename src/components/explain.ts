@@ -56,17 +56,33 @@ export function enableOverrideEditingInFormulaPanel(store: ScenarioStore): void 
 
 export const getOverrideStore = (): ScenarioStore | undefined => scenarioStore;
 
+let pendingNumber: HTMLElement | undefined;
+
 document.addEventListener("click", async ({target}) => {
   const number = target instanceof Element && target.closest<HTMLElement>("[data-explain]");
   if (!number) return;
 
+  pendingNumber = number;
   try {
     panel ??= await import("./explain-panel.js");
-    panel.openPanel(number);
+    if (pendingNumber) panel.openPanel(pendingNumber);
   } catch (error) {
     if (!reportActionFailure(error)) throw error;
+  } finally {
+    pendingNumber = undefined;
   }
 });
+
+// Escape dismisses a panel that is still loading, instead of whatever is open behind it.
+addEventListener(
+  "keydown",
+  (event) => {
+    if (event.key !== "Escape" || !pendingNumber) return;
+    pendingNumber = undefined;
+    event.stopPropagation();
+  },
+  {capture: true}
+);
 
 /** Returns the relative URL of the site's root, which works wherever the site is hosted. */
 export const getSiteRootUrl = (): string => (location.pathname.includes("/pages/") ? "../" : "./");

@@ -32,7 +32,7 @@ function take(id: string, input: ScenarioInput): ScenarioInput {
 }
 
 test("another home saves a hub", () => {
-  const cities = inCities({"Sao Paulo": 0.1, Ashburn: 0.3, Frankfurt: 0.3, Tokyo: 0.3});
+  const cities = inCities({"Sao Paulo": 0.1, Ashburn: 0.3, Frankfurt: 0.3, Tokyo: 0.25, prod: 0.05});
   const fleet = {clusters: 200, maxRttMs: 200, ...cities};
   expect(listHubs(fleet)).toEqual(["Sao Paulo", "Ashburn"]);
   expect(listHubs(take("home", fleet))).toEqual(["Ashburn"]);

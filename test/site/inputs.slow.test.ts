@@ -130,10 +130,11 @@ describe("the Settings drawer", () => {
     const {page, problems} = await visit("?clusters=60");
     await button(page, "1 region").click();
     await enter(page, "Region 1: Name", "us, eu");
-    await inAddress(page).toEqual({regions: "us,eu"});
+    const regionLocations = expect.stringMatching(/^us:~.*United States,eu:~.*EU$/);
+    await inAddress(page).toEqual({regions: "us,eu", regionLocations});
     await enter(page, "Region 1: Share (%)", "70");
     await enter(page, "Headroom (%)", "30");
-    await inAddress(page).toEqual({regions: "us,eu", headroomPercent: "30"});
+    await inAddress(page).toEqual({regions: "us,eu", regionLocations, headroomPercent: "30"});
     expect(await errors(page)).toEqual([expect.stringMatching(/^Regions: .* 120%/)]);
     expect(await box(page, "Region 1: Share (%)").inputValue()).toBe("70");
     await enter(page, "Region 2: Share (%)", "30");

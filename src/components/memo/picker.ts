@@ -5,6 +5,7 @@ import {formatCount} from "../../lib/common/text/format.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {describeScenarioChanges} from "../../lib/inputs/scenario/describe-changes.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {listEnteredLocations} from "../../lib/inputs/scenario/locations.js";
 import {withExplicitStartDate} from "../../lib/model/fleet/projection.js";
 import {createButton, type ElementChild, el} from "../dom.js";
 import {openPlan} from "../state/open-plan.js";
@@ -75,7 +76,10 @@ function renderOption({option, input, column}: ListedOption, state: DecisionMemo
 function renderStoredScenario(scenario: StoredScenario, state: DecisionMemoState): HTMLElement {
   const {store} = state;
   const {label, option} = scenario;
-  const findListed = () => store.options.find(({input}) => isSamePlan(input, option.input, store.catalog));
+  // An option gets its locations when it is added, so the stored scenario has none.
+  const unlocate = (input: ScenarioInput) => ({...input, regionLocations: listEnteredLocations(input)});
+  const findListed = () =>
+    store.options.find(({input}) => isSamePlan(unlocate(input), unlocate(option.input), store.catalog));
   const toggle = () => {
     const listed = findListed();
     if (listed) replaceOption(store, listed);

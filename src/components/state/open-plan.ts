@@ -4,7 +4,7 @@ import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {findResult, omitResult, type UnsealedResult} from "../../lib/inputs/scenario/saved-result.js";
 import {keepClusters} from "../../lib/model/plan/saved-counts.js";
-import {locateScenario} from "./gazetteer.js";
+import {locateScenario} from "../places.js";
 import {omitAutomaticStart} from "./preview-plan.js";
 import {loadCatalogWithPrices} from "./prices.js";
 

@@ -12,7 +12,7 @@ import {parseManagers} from "../../../inputs/scenario/region-fields.js";
 import {listResidencyGroups} from "../../../inputs/scenario/residency.js";
 import {resolveFailoverReserve} from "../failover-policy.js";
 import {countFewestHubs, type Fleet, listRequiredRegions} from "../hubs.js";
-import {measureReach, type Reach} from "./reach.js";
+import {measureReach, type Reach, UNKNOWN} from "./reach.js";
 
 /** Averages within this fraction are a tie, so that rounding a fleet table to whole clusters does not move a hub. */
 const TIE = 0.05;
@@ -169,7 +169,10 @@ export function listBetterHomes(count: number, fleet: Fleet): string[] {
   const {regions} = fleet.scenario;
   const reach = measureReach(fleet);
   const shares = listClusterShares(fleet.scenario);
-  const used = range(regions.length).filter((index) => shares[index]);
+  // Any home manages a region that has no known round trip.
+  const isKnown = (index: number) =>
+    regions.some((_, hub) => hub && hub !== index && reach.measure(index, hub) < UNKNOWN);
+  const used = range(regions.length).filter((index) => shares[index] && (!index || isKnown(index)));
   const countMissing = createHubCounter(used, reach);
 
   const homes = range(1, regions.length).map((home) => ({
