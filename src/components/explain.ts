@@ -79,7 +79,7 @@ addEventListener(
   (event) => {
     if (event.key !== "Escape" || !pendingNumber) return;
     pendingNumber = undefined;
-    event.stopPropagation();
+    event.stopImmediatePropagation();
   },
   {capture: true}
 );
