@@ -10,7 +10,7 @@ import {toSentenceCase} from "../lib/common/text/sentence-case.js";
 import {formatForecastDate, formatShortMonth} from "../lib/model/base/forecast-dates.js";
 import {renderChart} from "./chart.js";
 import {el} from "./dom.js";
-import {getSiteRootUrl} from "./explain.js";
+import {getSiteRootUrl} from "./site-root.js";
 import {getTodayIsoDate} from "./state/today.js";
 import {collapseWithShowAllButton} from "./table.js";
 

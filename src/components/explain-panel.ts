@@ -10,8 +10,9 @@ import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {findFieldKey, scenarioFields} from "../lib/inputs/scenario/fields.js";
 import {findOverridableScenarioEntry} from "../lib/inputs/scenario/overrides/targets.js";
 import type {Explanation} from "../lib/model/base/explanation.js";
-import {getOverrideStore, getSiteRootUrl, readOnlyPlans, registeredPlans} from "./explain.js";
+import {overrideTarget, readOnlyPlans, registeredPlans} from "./displayed-plans.js";
 import {createOverrideEditor} from "./override-editor.js";
+import {getSiteRootUrl} from "./site-root.js";
 
 const title = html`<h2 id="explain-title"></h2>`;
 const tree = html`<div class="tree"></div>`;
@@ -173,7 +174,7 @@ function renderEntry(
 function renderEditor(term: Explanation, catalog: Catalog): HTMLElement | string {
   const {plan} = registeredPlans.get(activePlanName) ?? {};
   const target = plan && !readOnlyPlans.has(plan) && findOverridableScenarioEntry(term, catalog);
-  const store = getOverrideStore();
+  const {store} = overrideTarget;
   return target && store ? createOverrideEditor(target, store) : "";
 }
 

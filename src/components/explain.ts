@@ -3,18 +3,10 @@
 import type {explain} from "../lib/analyses/explain/explain.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import type {BomPlan} from "../lib/model/plan/bom-plan.js";
+import {overrideTarget, readOnlyPlans, registeredPlans} from "./displayed-plans.js";
 import type * as Panel from "./explain-panel.js";
 import {reportActionFailure} from "./load-failure.js";
 import type {ScenarioStore} from "./state/store.js";
-
-/**
- * The plans on this page, for looking up the formula of a clicked number. The key is the `data-plan` attribute around
- * the number, or "" for the page's main plan.
- */
-export const registeredPlans = new Map<
-  string,
-  {plan: BomPlan; catalog: Catalog; explain: typeof explain | undefined}
->();
 
 let panel: typeof Panel | undefined;
 
@@ -34,8 +26,6 @@ export function registerDisplayedPlan(
   return plan;
 }
 
-export const readOnlyPlans = new WeakSet<BomPlan>();
-
 /**
  * Lets users click a plan's numbers to see their formulas, but not override the parameters in them. Use it for plans
  * that the page's inputs do not control, such as the sample health check. Returns the plan.
@@ -45,16 +35,12 @@ export function registerReadOnlyPlan(...args: Parameters<typeof registerDisplaye
   return registerDisplayedPlan(...args);
 }
 
-let scenarioStore: ScenarioStore | undefined;
-
 /**
  * Lets the user override model parameters in the panel that explains a clicked number. `store` receives the overrides.
  */
 export function enableOverrideEditingInFormulaPanel(store: ScenarioStore): void {
-  scenarioStore = store;
+  overrideTarget.store = store;
 }
-
-export const getOverrideStore = (): ScenarioStore | undefined => scenarioStore;
 
 let pendingNumber: HTMLElement | undefined;
 
@@ -83,6 +69,3 @@ addEventListener(
   },
   {capture: true}
 );
-
-/** Returns the relative URL of the site's root, which works wherever the site is hosted. */
-export const getSiteRootUrl = (): string => (location.pathname.includes("/pages/") ? "../" : "./");

@@ -3,7 +3,7 @@
 import {nameMissingLicenses} from "../lib/model/cost/cost.js";
 import type {Plan} from "../lib/model/plan/plan.js";
 import {el} from "./dom.js";
-import {getSiteRootUrl} from "./explain.js";
+import {getSiteRootUrl} from "./site-root.js";
 
 /** Renders a link to the license price fields, or nothing if every license has a price. */
 export function renderLicenseNote({cost}: Pick<Plan, "cost">, prefix = "Excludes"): HTMLElement | undefined {

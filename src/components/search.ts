@@ -4,8 +4,8 @@ import {FileAttachment} from "observablehq:stdlib";
 import {html} from "htl";
 import type {SearchEntry, SearchIndex} from "../data/search-index.js";
 import {createSearchFunction} from "../lib/common/text/search.js";
-import {getSiteRootUrl} from "./explain.js";
 import {openFieldEditor} from "./page-scenario.js";
+import {getSiteRootUrl} from "./site-root.js";
 
 const MAX_RESULTS = 8;
 

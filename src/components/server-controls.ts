@@ -5,9 +5,9 @@ import type {Scenario, ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {usesNewOnPremServers} from "../lib/inputs/scenario/scenario.js";
 import {switchToBareMetal} from "../lib/model/cost/licenses.js";
 import {createSegmentedControl, el} from "./dom.js";
-import {getSiteRootUrl} from "./explain.js";
 import {changeScenario} from "./page-scenario.js";
 import {disableWhileLocked} from "./pools/locked-control.js";
+import {getSiteRootUrl} from "./site-root.js";
 
 const hardwareLabels = {existing: "Existing hosts", new: "New servers", "bare-metal": "Bare metal"} as const;
 

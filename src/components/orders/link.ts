@@ -2,7 +2,7 @@
 
 import {formatAddress} from "../../lib/inputs/scenario/address.js";
 import {el} from "../dom.js";
-import {getSiteRootUrl} from "../explain.js";
+import {getSiteRootUrl} from "../site-root.js";
 import {readQuery} from "../state/address.js";
 
 export const getWhatYouHaveUrl = (): string =>

@@ -2,8 +2,8 @@
 
 import {formatApprovalDate} from "../../lib/inputs/scenario/approval.js";
 import {el} from "../dom.js";
-import {getSiteRootUrl} from "../explain.js";
 import {createApproveButton} from "../orders/approve-button.js";
+import {getSiteRootUrl} from "../site-root.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 
 export function renderApproval({input, plan}: PlanRenderContext): HTMLElement {

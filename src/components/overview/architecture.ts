@@ -50,11 +50,11 @@ import {
   type UpdatablePageSection
 } from "../dom.js";
 import {createDownloadButton} from "../download.js";
-import {getSiteRootUrl} from "../explain.js";
 import {formatDownloadFileName} from "../files.js";
 import {changeScenario} from "../page-scenario.js";
 import {patchChildren} from "../patch.js";
 import {disableWhileLocked} from "../pools/locked-control.js";
+import {getSiteRootUrl} from "../site-root.js";
 import {
   type BackgroundCalculationResult,
   buildBomInCurrency,
