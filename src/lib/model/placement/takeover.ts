@@ -15,7 +15,7 @@ import {followsGeography} from "./rule.js";
 
 /**
  * Returns the hub of each region of a subfleet after a region is lost, or `undefined` where none may manage it. By load,
- * the other regions are divided anew, and the lost one goes to no single hub.
+ * the other regions are divided again, and the lost one goes to no single hub.
  */
 export function listHubsAfterLoss(
   lost: string,
