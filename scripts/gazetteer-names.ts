@@ -42,7 +42,9 @@ export const CENTERS: Readonly<Record<string, string>> = {
   "US-VA": "US Ashburn",
   "US-CA": "US San Jose",
   "US-TX": "US Dallas",
-  DE: "DE Frankfurt am Main"
+  DE: "DE Frankfurt am Main",
+  MY: "MY Kuala Lumpur",
+  ZA: "ZA Johannesburg"
 };
 
 export const COUNTRY_ALIASES: Readonly<Record<string, string[]>> = {

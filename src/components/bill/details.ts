@@ -6,6 +6,7 @@ import {sum} from "d3-array";
 import {pickColumns} from "../../lib/common/text/columns.js";
 import {formatList, formatToAboutThreeDigits} from "../../lib/common/text/format.js";
 import {getBomRoleDisplayName} from "../../lib/inputs/catalog/vocabulary.js";
+import type {BomPlan} from "../../lib/model/plan/bom-plan.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import {groupIdenticalBomLines} from "../../lib/model/plan/roll-up.js";
 import {buildDetailedBomColumns} from "../../lib/outputs/detailed-bom.js";
@@ -95,15 +96,25 @@ export function renderMinimumRequirementsTable(plan: Plan): HTMLElement {
   );
 }
 
-export function renderFleetByRegionTable({management}: Plan): HTMLElement {
-  const rows = management.regions.map((region, index) => {
+/** Renders each region's fleet. If the BOM is sized for growth, today's counts stand beside those that it is sized for. */
+export function renderFleetByRegionTable({today, ordered}: BomPlan): HTMLElement {
+  const isResized = (["clusters", "machines"] as const).some((key) => today.scenario[key] !== ordered.scenario[key]);
+  const rows = ordered.management.regions.map((region, index) => {
     const figure = (key: "managementClusters" | "workloadClusters" | "machines") =>
       renderExplainableNumber(region[key], `management.regions.${index}.${key}`);
+    const now = today.management.regions.find(({name}) => name === region.name);
+    const counts = isResized
+      ? {
+          "Clusters today": now?.workloadClusters ?? 0,
+          "Clusters sized for": figure("workloadClusters"),
+          "Machines today": now?.machines ?? 0,
+          "Machines sized for": figure("machines")
+        }
+      : {"Workload clusters": figure("workloadClusters"), Machines: figure("machines")};
     return {
       Region: region.name,
       "Management clusters": figure("managementClusters"),
-      "Workload clusters": figure("workloadClusters"),
-      Machines: figure("machines"),
+      ...counts,
       "Managed from": region.managedFrom
     };
   });

@@ -58,7 +58,7 @@ export function renderLayoutCostDifferenceTable(result: BackgroundCalculationRes
   }));
   const total = {Item: "Total", ...Object.fromEntries(columns.map((column) => [column.name, column.total]))};
   const caption =
-    "Amortized monthly cost for today's fleet. Unlike the monthly costs above, it includes hardware depreciation and prepaid commitments.";
+    "Amortized monthly cost of each layout's BOM. Unlike the monthly costs above, it includes hardware depreciation and prepaid commitments.";
   return dimElementWhenStale(renderTable(caption, rows, {initialRows: 30, total}), isCurrentScenario(input));
 }
 

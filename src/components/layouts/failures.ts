@@ -78,8 +78,10 @@ function formatFailureName(
   hasRegions: boolean
 ): HTMLElement | string {
   if (scope === "site") return `Zone outage in ${region}`;
-  if (scope === "management-cluster")
-    return `Failure of management cluster ${ids[0]}${hasRegions ? ` in ${region}` : ""}`;
+  if (scope === "management-cluster") {
+    const name = `Failure of management cluster ${ids[0]}`;
+    return hasRegions ? el("span", "", `${name} in ${region}`, el("small", "", "Hardest recovery shown")) : name;
+  }
   const name = `Region outage in ${formatTruncatedList(ids, "or")}`;
   return hub
     ? el("span", "", name, el("small", "", `Managed from ${hub}${ids.length > 1 ? " (largest shown)" : ""}`))

@@ -1,6 +1,5 @@
 // Renders the architecture diagram, which also holds the controls for the optional tiers and the sizing method.
 
-import {extent, groups} from "d3-array";
 import {
   type ArchitectureDiagram,
   type ArchitectureDiagramRegion,
@@ -23,6 +22,7 @@ import {
 import {
   describeBomLineSizes,
   describeBuckets,
+  describePoolSizes,
   formatMachineCount,
   getMachineNoun,
   sumBomLines
@@ -401,15 +401,6 @@ function renderPoolLegend(tier: BomTierId, diagram: Diagram): HTMLElement | unde
   );
 }
 
-/** Describes one pool per node size, with a range if the management clusters differ, such as "8–10 × 8 vCPU, 32 GiB". */
-function describePoolSizes(lines: readonly BomLine[]): string[] {
-  const pools = lines.flatMap((line) => describeBomLineSizes([line]).map((text) => ({text, count: line.quantity})));
-  return groups(pools, ({text}) => text.replace(/^[\d,]+ × /, "")).flatMap(([size, same]) => {
-    const [fewest, most] = extent(same, ({count}) => count);
-    return fewest === most ? (same[0]?.text ?? []) : `${fewest}–${most} × ${size}`;
-  });
-}
-
 const isOptional = (tier: BomTierId) => switchableBomTierIds.includes(tier);
 
 function createTierSwitch(tier: BomTierId, {live, bom}: Diagram): HTMLElement {
@@ -474,7 +465,7 @@ function describeBlastRadius(blastRadius: RegionBlastRadius | undefined): Elemen
     el("b", "", `If ${region} fails: `),
     `${formatCount(down, "clusters")} down`,
     unmanaged > 0 && `, ${formatNumber(unmanaged)} running but unmanaged`,
-    ` (${formatPercent(share)} of the fleet).`,
+    ` (${unmanaged > 0 ? "together " : ""}${formatPercent(share)} of the fleet).`,
     losesGlobalTier && ` The global tier is also down${losesMetricsHistory ? ", with all metrics history" : ""}.`
   ];
 }

@@ -166,7 +166,12 @@ export function createRow({edit, clearError, cloudListId}: RowActions): Line {
   }
 
   function createTripCell(other: string): Cell & {readonly label: HTMLElement} {
-    const cell = createText("otherRoundTrip", (own, text, scenario) => setRoundTrip(own, other, text, scenario));
+    // The order of a pair says which end is behind a satellite link.
+    const cell = createText("otherRoundTrip", (own, text, scenario) =>
+      row.role === "remote" || listHubNames(live.plan.management).includes(other)
+        ? setRoundTrip(own, other, text, scenario)
+        : setRoundTrip(other, own, text, scenario)
+    );
     const labeled = {...cell, label: el("label", "", other, cell.input)};
     tripCells.set(other, labeled);
     return labeled;

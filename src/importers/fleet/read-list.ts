@@ -32,7 +32,7 @@ import {countNodes, RowSizer, withDefaultSize} from "./reshape.js";
 import {filterFleetRows} from "./row-filters.js";
 import {assignClusterParts, correctKnownColumns, getRowKind, type RowKind} from "./row-kinds.js";
 import {findScopes, type Scope} from "./scope.js";
-import {fillDown, flattenSheet, isMerged, lacksHeader} from "./sheet-layout.js";
+import {crossesBorder, fillDown, flattenSheet, isMerged, lacksHeader} from "./sheet-layout.js";
 import {assignTexts} from "./text-columns.js";
 
 /** A fleet list whose columns have their fields. Its rows may still be invalid. */
@@ -262,7 +262,8 @@ function listMergedColumns({set, source, kind}: MappedList): Column[] {
   return labels.filter((column) => {
     const continuesCluster =
       hasParts && name?.cells.includes("") && column.cells.every((cell, row) => !cell === !name.cells[row]);
-    return isTable && (continuesCluster || isMerged(column, name?.index ?? 0));
+    const isContinued = isMerged(column, name?.index ?? 0) && !crossesBorder(column, set.find("country"));
+    return isTable && (continuesCluster || isContinued);
   });
 }
 

@@ -225,6 +225,18 @@ export function isMerged({cells, index}: Column, nameIndex: number): boolean {
   return Boolean(cells[0]) && !repeatsAbove && runs >= (index <= nameIndex ? 1 : 2);
 }
 
+/**
+ * Returns whether filling a column down would put a town in two countries. A column with fewer names than there are
+ * countries holds areas such as EMEA, which do span several.
+ */
+export function crossesBorder({cells}: Column, country: Column | undefined): boolean {
+  const countries = country?.cells ?? [];
+  const countNames = (names: readonly string[]) => new Set(names.filter(Boolean)).size;
+  const isAbroad = (row: number) =>
+    Boolean(countries[row] && countries[row - 1] && countries[row] !== countries[row - 1]);
+  return countNames(cells) > countNames(countries) && cells.some((cell, row) => !cell && isAbroad(row));
+}
+
 /** Copies each cell of some columns into the empty cells below it. */
 export function fillDown(rows: readonly Row[], indexes: readonly number[]): Row[] {
   const above = new Map<number, string>();

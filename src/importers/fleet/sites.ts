@@ -5,12 +5,12 @@ import type {MessageParams} from "../../lib/common/text/message-template.js";
 import {labelPlace} from "../../lib/inputs/catalog/gazetteer.js";
 import type {MessageKey} from "../../lib/inputs/catalog/messages.js";
 import type {Place} from "../../lib/inputs/catalog/place-schemas.js";
-import {formatLocation} from "../../lib/inputs/scenario/locations.js";
+import {formatLocation, listEnteredLocations, parseLocations} from "../../lib/inputs/scenario/locations.js";
 import {MAX_REGIONS} from "../../lib/inputs/scenario/region-fields.js";
 import type {InventoryImportOptions} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "../table/messages.js";
 import type {ImportedClusterProfile} from "./cluster-rows.js";
-import {findCloudRegion, type Geography} from "./geography.js";
+import {findCloudRegion, findPlaceKey, type Geography} from "./geography.js";
 import {recognizeProvider} from "./provider-names.js";
 import {regroupSites, type Site} from "./region-limit.js";
 import {mergeSpellings, toRegionName} from "./region-spellings.js";
@@ -87,11 +87,19 @@ export function placeClusters(
     (method === "largest" ? omissions : notes).push(describe(`by-${method}`, params));
   }
 
-  const locations = [...group(entries, ({region}) => region)].flatMap(([name, members]) => {
+  const located = [...group(entries, ({region}) => region)].flatMap(([name, members]) => {
     const isDescribed = name && members.some(({city, country}) => city || country);
     const place = isDescribed && geography && !findCloudRegion(name, geography) && locate(name, members, geography);
-    return place ? formatLocation(name, {...place, label: labelPlace(place), isAutomatic: true}) : [];
+    return place ? {name, place} : [];
   });
+  const isCountry = (name: string) => geography && findPlaceKey(name, geography);
+  const entered = parseLocations(listEnteredLocations(scenario));
+  const rough = located.filter(({name, place}) => place.kind === "country" && !isCountry(name) && !entered.has(name));
+  if (rough.length) notes.push(describe("country-only", {names: listQuotedRowNames(rough)}));
+
+  const locations = located.map(({name, place}) =>
+    formatLocation(name, {...place, label: labelPlace(place), isAutomatic: true})
+  );
   return {clusters: entries.map(({cluster, region}) => ({...cluster, region})), locations, notes, omissions};
 }
 

@@ -1,6 +1,7 @@
 // Turns the results of the provider quota check into a notice and a table, and validates the quota names entered.
 
 import {type ModelValue, type ModelValuesAsNumbers, toNumberBranchingOnSamples} from "../common/engine/value.js";
+import {getRowById} from "../inputs/catalog/lookup.js";
 import {formatMessage} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {type Scenario, scenarioFields} from "../inputs/scenario/fields.js";
@@ -62,10 +63,13 @@ export function buildQuotaActionRequiredNotice(plan: Quotas, catalog: Catalog, s
   );
   const inOthers = over.some(({places}) => selectExceededQuotas(places).length > 1);
   const isDefault = over.some(({isEntered}) => !isEntered);
+  const isAssumed =
+    plan.scenario.machineSizes.workerVcpu === undefined && [...over, ...unknown].some(({noun}) => /vCPU/.test(noun));
+  const workerVcpu = isAssumed && getRowById(catalog.constants, "vcpu-per-worker", "demand/constants.csv").likely;
   return createNotice(
     catalog,
     `quotas/${request ? "ask" : "look"}`,
-    {request, look: lookups, inOthers, isDefault},
+    {request, look: lookups, inOthers, isDefault, workerVcpu},
     {source: first.source}
   );
 }

@@ -10,7 +10,7 @@ import {
   formatClusterCardTitle
 } from "../analyses/bom/architecture.js";
 import {type BomLine, type BomTierId, getBomTierName} from "../analyses/bom/bom.js";
-import {describeBomLineSizes, describeBuckets, formatMachineCount, sumBomLines} from "../analyses/bom/groups.js";
+import {describeBuckets, describePoolSizes, formatMachineCount, sumBomLines} from "../analyses/bom/groups.js";
 import {formatNumber} from "../common/text/format.js";
 import {escapeHtml} from "../common/text/html.js";
 import {formatTruncatedList} from "../common/text/message-template.js";
@@ -119,12 +119,12 @@ function describeTotals(lines: readonly BomLine[]): string {
 }
 
 function drawLegend(pools: readonly BomLine[]): Draw {
-  const entries = groups(pools, ({tier}) => tier).flatMap(([tier, [first]]): Draw[] => {
-    if (!tier || !first) return [];
-    const label = text(`${getBomTierName(tier)}: ${describeBomLineSizes([first]).join()}`, SQUARE + 6, {
-      fill: colors.soft
+  const entries = groups(pools, ({tier}) => tier).flatMap(([tier, lines]): Draw[] => {
+    if (!tier) return [];
+    return describePoolSizes(lines).map((size) => {
+      const label = text(`${getBomTierName(tier)}: ${size}`, SQUARE + 6, {fill: colors.soft});
+      return () => ({markup: square(0, 3, getTierColor(tier)) + label, height: LINE_HEIGHT});
     });
-    return [() => ({markup: square(0, 3, getTierColor(tier)) + label, height: LINE_HEIGHT})];
   });
   return column(
     chunk(entries, LEGEND_COLUMNS).map((line) => row(line, LEGEND_COLUMNS)),

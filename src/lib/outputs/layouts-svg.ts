@@ -112,8 +112,8 @@ const describeFailure = ({impact, recovery, isCovered}: FailureSummary): Text[] 
   small(recovery, isCovered ? colors.good : colors.soft)
 ];
 
-const describeLabels = (row: PricedLayout): Text =>
-  small([...(row.isCurrent ? ["This plan"] : []), ...listLabels(row)].join(", "), colors.good);
+const describeLabels = (row: PricedLayout, rows: readonly PricedLayout[]): Text =>
+  small([...(row.isCurrent ? ["This plan"] : []), ...listLabels(row, rows)].join(", "), colors.good);
 
 function describeTco(row: PricedLayout, rows: readonly PricedLayout[], currency: Currency): Text[] {
   const {tco} = row.offer.design;
@@ -127,7 +127,7 @@ function drawNarrowRow(row: PricedLayout, rows: readonly PricedLayout[], currenc
   const {name, problem, roundTrip, isSlow, unmanagedShare, regionFailure} = row;
   const texts = [
     {text: name, isBold: true},
-    describeLabels(row),
+    describeLabels(row, rows),
     small(describeHubs(row)),
     small(convertDollarAmountsInText(problem, currency), colors.bad)
   ];
@@ -155,7 +155,12 @@ function drawWideRow(row: PricedLayout, rows: readonly PricedLayout[], currency:
   const formatUsd = (usd: number) => formatUsdInCurrency(usd, currency);
   const highest = max(rows.filter(hasPrice), ({offer}) => offer.design.tco) || 1;
   const bar = hasPrice(row) ? drawBar(design.tcoParts, highest, wideColumns.bar, y) : {markup: "", bottom: y};
-  const texts = [{text: row.name, isBold: true}, describeLabels(row), small(row.description), small(design.details)];
+  const texts = [
+    {text: row.name, isBold: true},
+    describeLabels(row, rows),
+    small(row.description),
+    small(design.details)
+  ];
   return [
     drawTexts(texts, wideColumns.layout, y),
     bar,

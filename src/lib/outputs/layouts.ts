@@ -15,8 +15,15 @@ import {roundPreservingTotal} from "../model/cost/rounding.js";
 /** Returns whether a row shows a TCO. A layout that stops working is no saving, unless it is the plan on screen. */
 export const hasPrice = ({isCurrent, offer}: PricedLayout): boolean => isCurrent || !offer.design.fault;
 
-export const listLabels = ({isRecommended, isLowestCost}: PricedLayout): string[] =>
-  [isRecommended && "Recommended", isLowestCost && "Cheapest layout"].flatMap((label) => label || []);
+/** Lists the labels of one of a table's rows. A cheaper row can miss a requirement. */
+export function listLabels(
+  {isRecommended, isLowestCost, offer}: PricedLayout,
+  rows: readonly PricedLayout[]
+): string[] {
+  const isUndercut = rows.some((row) => hasPrice(row) && row.offer.design.tco < offer.design.tco);
+  const cheapest = isUndercut ? "Cheapest that qualifies" : "Cheapest layout";
+  return [isRecommended && "Recommended", isLowestCost && cheapest].flatMap((label) => label || []);
+}
 
 export const ROUND_TRIP_HEADING = "Worst round trip";
 export const UNMANAGED_HEADING = "Unmanaged if a region fails";
@@ -79,7 +86,7 @@ export function summarizeLayout(row: PricedLayout, {rows}: LayoutComparison, cur
   return {
     name: row.name,
     description: [row.description, details].filter(Boolean).join(". "),
-    labels: [...(row.isCurrent ? ["This plan"] : []), ...listLabels(row)],
+    labels: [...(row.isCurrent ? ["This plan"] : []), ...listLabels(row, rows)],
     managementClusters,
     amounts: hasPrice(row) ? amounts : undefined,
     clusterFailure: describeFailure(row.clusterFailure),

@@ -1,6 +1,6 @@
 // Sums the lines of a BOM by tier, by region or line by line.
 
-import {group, groups, max, min, sum} from "d3-array";
+import {extent, group, groups, max, min, sum} from "d3-array";
 import {formatCount, formatNumber} from "../../common/text/format.js";
 import {bomTiersWithRoleIds} from "../../inputs/catalog/vocabulary.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
@@ -143,6 +143,15 @@ export function describeBomLineSizes(lines: readonly BomLine[]): string[] {
     const {vms, objectTB} = sumBomLines(sameSize);
     if (objectTB) return `${formatNumber(objectTB)} TB`;
     return vms ? `${formatNumber(vms)} × ${name}` : name;
+  });
+}
+
+/** Describes one pool per node size, with a range if the management clusters differ, such as "8–10 × 8 vCPU, 32 GiB". */
+export function describePoolSizes(lines: readonly BomLine[]): string[] {
+  const pools = lines.flatMap((line) => describeBomLineSizes([line]).map((text) => ({text, count: line.quantity})));
+  return groups(pools, ({text}) => text.replace(/^[\d,]+ × /, "")).flatMap(([size, same]) => {
+    const [fewest, most] = extent(same, ({count}) => count);
+    return fewest === most ? (same[0]?.text ?? []) : `${fewest}–${most} × ${size}`;
   });
 }
 

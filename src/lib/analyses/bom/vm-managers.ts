@@ -57,9 +57,11 @@ export function listUnpricedRegionalVmManagers({scenario, vmManagers = []}: Plan
   return scenario.vmManagerScope === "region" && !pricesVmManagers(scenario) ? vmManagers : [];
 }
 
-/** Names the unpriced regional instances on the first BOM line of their region, or else on the BOM's first line. */
+/** Names the unpriced regional instances on the first BOM line of their region, or else on that of its hub. */
 export function listVmManagersForBomLine(lineId: string, plan: Plan): string[] {
+  const findLine = (region: string | undefined) => plan.bill.find((line) => line.region === region);
+  const findHub = (region: string) => plan.management.regions.find(({name}) => name === region)?.managedFrom;
   return listUnpricedRegionalVmManagers(plan)
-    .filter(({region}) => (plan.bill.find((line) => line.region === region) ?? plan.bill[0])?.id === lineId)
+    .filter(({region}) => (findLine(region) ?? findLine(findHub(region)) ?? plan.bill[0])?.id === lineId)
     .map((group) => `${group.name} in ${group.region}: ${group.instances} × ${describeVmManagerSize(group)}`);
 }

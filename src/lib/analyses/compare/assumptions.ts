@@ -2,6 +2,7 @@
 
 import {
   formatCount,
+  formatList,
   formatNumber,
   formatPercent,
   formatToAboutThreeDigits,
@@ -18,7 +19,9 @@ import {
 import {describeGrowthEvent} from "../../inputs/scenario/growth-events.js";
 import {isFieldSpecificToGrowthMode} from "../../inputs/scenario/growth-fields.js";
 import {formatFieldForDisplay, getOptionLabel} from "../../inputs/scenario/link.js";
+import {describeLocations} from "../../inputs/scenario/locations.js";
 import {describeOverrides} from "../../inputs/scenario/overrides/describe.js";
+import {listResidencyGroups} from "../../inputs/scenario/residency.js";
 import {pickNonDefaultFields} from "../../inputs/scenario/scenario.js";
 import {canPriceVmManagers, hasVmManager} from "../../inputs/scenario/vm-managers.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
@@ -120,6 +123,14 @@ export function listScenarioSettingsForPrintout(
 export function formatSettingValue(key: FieldKey, scenario: Scenario): string {
   if (key === "platform") return getOptionLabel(scenarioFields.platform, resolvePlatformId(scenario));
   if (key === "regions") return formatRegions(scenario);
+  if (key === "regionLocations") return describeLocations(scenario.regionLocations) || "None";
+  if (key === "hubs" && !scenario.hubs.length) return "Auto";
+  if (key === "residency")
+    return (
+      listResidencyGroups(scenario)
+        .map((group) => formatList(group))
+        .join("; ") || "None"
+    );
   if (key === "currency")
     return Object.entries(scenario.currency).map(([code, rate]) => `1 USD = ${rate} ${code}`)[0] ?? "None";
 

@@ -217,8 +217,8 @@ const evaluate = memoize((bomPlan: BomPlan, catalog: Catalog, today: string): Ev
     managedAfter: worst.filter(recoversWithoutRestore).map(({scope}) => scope),
     losses: {
       ...Object.fromEntries(worst.map((row) => [row.scope, formatFailureSummary(row, catalog)])),
-      // The regions differ in what they take down, in what they leave unmanaged and in what the others then lack.
-      ...(plan.scenario.regions.length > 1 && {region: describeRegionFailure(plan, failure, catalog)})
+      // The failure that is hardest to recover from need not be the one that affects the most clusters.
+      ...(plan.scenario.regions.length > 1 && describeLargestFailures(plan, failure, catalog))
     },
     lasts: describeCapacity(plan, catalog),
     next:
@@ -229,10 +229,20 @@ const evaluate = memoize((bomPlan: BomPlan, catalog: Catalog, today: string): Ev
   };
 });
 
-function describeRegionFailure(plan: Plan, {rows}: FailureAnalysis, catalog: Catalog): string {
-  const {impact, recovery} = summarizeLargestFailures(plan, catalog).regionFailure;
-  const metrics = rows.some(({losesMetrics}) => losesMetrics) && formatMessage(catalog, "after-failure/metrics");
-  return [impact, lowerFirst(recovery), metrics].filter(Boolean).join("; ");
+function describeLargestFailures(plan: Plan, failure: FailureAnalysis, catalog: Catalog) {
+  const {clusterFailure, regionFailure} = summarizeLargestFailures(plan, catalog);
+  const worst = findWorstFailure(failure, "management-cluster");
+  const largest = {
+    ...worst,
+    down: {...worst.down, clusters: clusterFailure.down},
+    unmanaged: {...worst.unmanaged, clusters: clusterFailure.unmanaged}
+  };
+  const metrics =
+    failure.rows.some(({losesMetrics}) => losesMetrics) && formatMessage(catalog, "after-failure/metrics");
+  return {
+    "management-cluster": formatFailureSummary(largest, catalog),
+    region: [regionFailure.impact, lowerFirst(regionFailure.recovery), metrics].filter(Boolean).join("; ")
+  };
 }
 
 function describeCapacity(plan: Plan, catalog: Catalog): string {

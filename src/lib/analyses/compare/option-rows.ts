@@ -4,8 +4,10 @@ import type {Currency} from "../../common/text/currency.js";
 import {formatPercent, splitSentences, upperFirst} from "../../common/text/format.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {describeDiscount} from "../../inputs/scenario/discount.js";
-import {type FieldKey, type Scenario, scenarioFields} from "../../inputs/scenario/fields.js";
+import {type FieldKey, scenarioFields} from "../../inputs/scenario/fields.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
+import {listHubNames} from "../../model/placement/hubs.js";
+import type {BomPlan} from "../../model/plan/bom-plan.js";
 import {isSizedForGrowth} from "../../model/plan/bom-plan.js";
 import {getPurchasedServerCount} from "../../model/plan/hardware.js";
 import {type BomTotals, groupBom, sumBomLines} from "../bom/groups.js";
@@ -93,13 +95,14 @@ function settingRows(options: readonly AnalyzedCandidatePlan[], catalog: Catalog
     .filter((key) => !namesPlaces || !hostingKeys.includes(key))
     .map((key) => ({
       name: scenarioFields[key].label,
-      values: plans.map(({inputs}) => formatSettingCell(key, inputs)),
+      values: plans.map((plan) => formatSettingCell(key, plan)),
       isDetail: key === "minManagementClusters"
     }));
   return namesPlaces ? [{name: "Runs on", values: places}, ...rows] : rows;
 }
 
-function formatSettingCell(key: FieldKey, scenario: Scenario): number | string {
+function formatSettingCell(key: FieldKey, {inputs: scenario, ordered}: BomPlan): number | string {
+  if (key === "hubs") return listHubNames(ordered.management).join(", ");
   if (key === "discountPercent" && !describeDiscount(scenario)) return "None";
   return key === "clusters" || key === "machines" ? scenario[key] : formatSettingValue(key, scenario);
 }

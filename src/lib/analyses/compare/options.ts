@@ -2,6 +2,7 @@
 
 import {group} from "d3-array";
 import {formatCount} from "../../common/text/format.js";
+import {formatTruncatedList} from "../../common/text/message-template.js";
 import {toSentenceCase} from "../../common/text/sentence-case.js";
 import {listLoadedPriceBooks} from "../../inputs/catalog/catalog-prices.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
@@ -15,6 +16,7 @@ import {
 } from "../../inputs/scenario/fields.js";
 import {describeFleetEdits} from "../../inputs/scenario/fleet/describe-edits.js";
 import {initialExampleScenario} from "../../inputs/scenario/scale-tiers.js";
+import {listHubNames} from "../../model/placement/hubs.js";
 import type {BomPlan} from "../../model/plan/bom-plan.js";
 import {survivedFailureLabels} from "../designs/assessment/survival.js";
 import {getLayoutRowName} from "../designs/candidates/named.js";
@@ -191,6 +193,7 @@ function describeSetting(key: FieldKey, plans: readonly BomPlan[]): string[] {
     if (key === "layout") return scenario.layout === "auto" ? "automatic" : "";
     if (key === "managementClusters" || key === "minManagementClusters")
       return formatCount(plan.ordered.management.clusters, "management clusters");
+    if (key === "hubs") return `hubs in ${formatTruncatedList(listHubNames(plan.ordered.management))}`;
     if (key === "basis" && scenario.basis !== "larger") return `${formatSettingValue(key, scenario)} sizing`;
     if (key === "centraliseMetrics") return scenario.centraliseMetrics ? "with Thanos" : "without Thanos";
     if (key === "survive")

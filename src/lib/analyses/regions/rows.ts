@@ -44,8 +44,8 @@ export interface LinkRow {
   readonly roundTripMs: number | null;
   readonly lowMs: number | null;
   readonly highMs: number | null;
-  /** Whether the round trip was entered, or estimated from measured routes or from the distance alone. */
-  readonly source: "entered" | "routes" | "distance" | "unknown";
+  /** Whether the round trip was entered, or estimated from a satellite link, from measured routes or from the distance alone. */
+  readonly source: "entered" | "satellite" | "routes" | "distance" | "unknown";
   /** Whether it exceeds `maxRttMs`, or else the advised 200 ms. It is `null` if it is unknown. */
   readonly slow: boolean | null;
   readonly hubLatitude: number | null;

@@ -93,6 +93,7 @@ function describeStructured(key: FieldKey, scenario: Scenario): string {
   )
     return formatFieldForDisplay(key, scenario);
   if (key === "regionLocations") return describeLocations(listEnteredLocations(scenario)) || "by name";
+  if (key === "hubs" && !scenario.hubs.length) return "automatic";
   if (key === "managedFrom") return scenario.managedFrom.map((entry) => entry.replace(":", " from ")).join(", ");
   if (key === "keptPlacement")
     return [...new Set(scenario.keptPlacement.map((entry) => parseKeptHub(entry).hub))].join(", ");

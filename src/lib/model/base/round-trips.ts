@@ -21,6 +21,7 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import type {Location} from "../../inputs/scenario/locations.js";
 import {findLocation, labelLocation, type PlaceSettings} from "../../inputs/scenario/region-places.js";
+import {findSatelliteMs} from "./satellites.js";
 
 type Geography = Required<PlaceSettings> & Pick<Scenario, "regionRtt">;
 type Anchor = Catalog["anchors"][number];
@@ -31,8 +32,8 @@ export interface RoundTrip {
   readonly b: string;
   /** It is `undefined` if the user entered none, and a location is unknown. */
   readonly ms: LowLikelyHigh<ModelValue> | undefined;
-  /** Whether the value was entered, or estimated from measured routes or from the distance alone. */
-  readonly origin: "entered" | "routes" | "distance" | "unknown";
+  /** Whether the value was entered, or estimated from a satellite link, from measured routes or from the distance alone. */
+  readonly origin: "entered" | "satellite" | "routes" | "distance" | "unknown";
 }
 
 /** Shorter routes are estimated from their distance alone. */
@@ -48,7 +49,15 @@ export function getRoundTrip(a: string, b: string, fleet: Geography, catalog: Ca
 
   const from = locateByName(a, fleet, catalog);
   const to = locateByName(b, fleet, catalog);
-  return from && to ? {a, b, ...estimateRtt(from, to, catalog)} : {a, b, ms: undefined, origin: "unknown"};
+  const estimate = from && to && estimateRtt(from, to, catalog);
+  const satelliteMs = findSatelliteMs(a, b, fleet, catalog);
+  if (!satelliteMs) return {a, b, ...(estimate ?? {ms: undefined, origin: "unknown"})};
+
+  const satellite = createValueCitingScenarioField("regionRtt", "Satellite link (entered)", "ms", satelliteMs);
+  const ms = estimate
+    ? figure("RTT over a satellite link", "ms")`{satellite link}${satellite} + {on the ground}${estimate.ms}`
+    : createExactLowLikelyHigh(satellite);
+  return {a, b, ms, origin: "satellite"};
 }
 
 /** Returns the likely RTT in whole ms, rounded up. It is 0 within a region, and `undefined` if it is unknown. */
@@ -59,7 +68,9 @@ export function findRoundTripMs(a: string, b: string, fleet: Geography, catalog:
 
   const from = locateByName(a, fleet, catalog);
   const to = locateByName(b, fleet, catalog);
-  return from && to && estimateWholeMs(from, to, catalog);
+  const estimateMs = from && to && estimateWholeMs(from, to, catalog);
+  const satelliteMs = findSatelliteMs(a, b, fleet, catalog);
+  return satelliteMs ? satelliteMs + (estimateMs ?? 0) : estimateMs;
 }
 
 const estimateWholeMs = memoize(

@@ -70,7 +70,7 @@ describe("a failover reserve", () => {
   });
 
   test.each([
-    ["spread", ["150 clusters, 300 after failover", "150 clusters, 300 after failover"]],
+    ["spread", ["150 clusters, up to 300 after failover", "150 clusters, up to 300 after failover"]],
     ["standby", ["300 clusters", "Standby for 300 clusters"]]
   ] as const)("is labeled in the diagram: %s", (failoverReserve, labels) => {
     const planned = plan({clusters: 300, survive: "management-cluster", failoverReserve}, onprem);
