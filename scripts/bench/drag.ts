@@ -12,6 +12,8 @@ import type {DatedPlan} from "./workloads.js";
 const STOPS = 31;
 const DRAG_MS = 2_000;
 const MAX_RATIO = 1.1;
+/** After a release, a second forecast tests the baseline's order. The reference commit has none. */
+const MAX_RELEASE_RATIO = 1.3;
 const THUMB_PX = 18;
 
 interface Drag {
@@ -174,6 +176,7 @@ export async function* benchmarkDrags(
   yield {
     name: "Slider release until every figure on screen is current",
     unit: "ms",
+    maxRatio: MAX_RELEASE_RATIO,
     values: getMedians(({first}) => first.releaseMs)
   };
   if (isNutanix)

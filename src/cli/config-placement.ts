@@ -9,7 +9,7 @@ import {locateRegions} from "../lib/inputs/scenario/locate.js";
 import {listRegionNames} from "../lib/inputs/scenario/region-references.js";
 import {keepPlacement} from "../lib/model/plan/saved-counts.js";
 import {findOriginAddress} from "../operations/config/files.js";
-import {readWithErrorPrefix} from "./inputs.js";
+import {readWithErrorPrefix} from "./error-prefix.js";
 import type {CliInvocation} from "./invocation.js";
 import {withListPrices} from "./saved-plan.js";
 

@@ -43,10 +43,11 @@ import {targetConfigFilesAtManagementCluster} from "../operations/selected-clust
 import type {ParsedCommand} from "./arguments.js";
 import {keepFolderPlacement} from "./config-placement.js";
 import {type CliEnvironment, formatJsonOutput, type PartialCommandResult} from "./environment.js";
+import {readWithErrorPrefix} from "./error-prefix.js";
 import {getExitCode} from "./exit-codes.js";
 import {parseFlagChoice} from "./flags.js";
 import {printIgnoredInputs} from "./ignored-inputs.js";
-import {buildScenarioFromFlagsAndFiles, readWithErrorPrefix} from "./inputs.js";
+import {buildScenarioFromFlagsAndFiles} from "./inputs.js";
 import type {CliInvocation} from "./invocation.js";
 
 /** Runs `headroom config` in the mode that --check, --diff, --out or --format json selects. */

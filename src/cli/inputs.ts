@@ -1,6 +1,5 @@
 // Resolves a command's inputs. It merges snapshots, scenario files and flags into one scenario, and loads price books.
 
-import type {InventoryImportOptions} from "../importers/table/list.js";
 import {findDistributionOverrideProblem} from "../lib/analyses/risk/overrides.js";
 import {
   defaultSimulationSettings,
@@ -8,22 +7,17 @@ import {
   type UncertainModelParameter
 } from "../lib/analyses/risk/parameters.js";
 import {memoize} from "../lib/common/engine/memoize.js";
-import type {DecodedTableText} from "../lib/common/text/files.js";
-import {formatList, truncateErrorMessageList} from "../lib/common/text/format.js";
-import {getErrorMessage} from "../lib/common/text/parse.js";
 import {withPriceBooks} from "../lib/inputs/catalog/catalog-prices.js";
 import {createPlaceFinder} from "../lib/inputs/catalog/gazetteer.js";
-import {type PriceBook, type PriceBookId, priceBookIds} from "../lib/inputs/catalog/price-books.js";
+import {type PriceBookId, priceBookIds} from "../lib/inputs/catalog/price-books.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {fieldKeys, type ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {type ParsedGrowthSettingsFile, parseGrowthSettingsFile} from "../lib/inputs/scenario/file.js";
 import {CURRENT_DEFAULTS_VERSION, inferOnPremPriceBookFromOverrides} from "../lib/inputs/scenario/legacy-defaults.js";
-import {convertLocalPrices} from "../lib/inputs/scenario/local-prices.js";
 import {describeAmbiguousNames, locateRegions} from "../lib/inputs/scenario/locate.js";
 import {mergeLocations} from "../lib/inputs/scenario/locations.js";
 import {describeExcessMachines, mergeSettings} from "../lib/inputs/scenario/machine-ratio.js";
 import {findOverrideProblem} from "../lib/inputs/scenario/overrides/validate.js";
-import {formatNameNumberPairs} from "../lib/inputs/scenario/parse.js";
 import {formatPoolChoices, listPoolChoices} from "../lib/inputs/scenario/pool-choices.js";
 import {
   completeScenario,
@@ -33,16 +27,15 @@ import {
 import {implyGrowthMode} from "../lib/inputs/scenario/short-forms.js";
 import {nameOwnBook} from "../lib/inputs/scenario/site-plan.js";
 import {describeUnknownSite} from "../lib/inputs/scenario/site-prices.js";
-import {applyCustomPriceBookIfValid, loadCustomPriceBook} from "../lib/model/cost/custom-price-book.js";
-import {describeSuspiciousQuote, findSuspiciousPrices} from "../lib/model/cost/price-table.js";
+import {applyCustomPriceBookIfValid} from "../lib/model/cost/custom-price-book.js";
 import {isOverridablePrice} from "../lib/model/cost/pricing.js";
 import {applyTarget} from "../lib/model/fleet/growth-target.js";
 import {prepareScenario, resolveFleetSize} from "../lib/model/plan/prepare.js";
 import {findUnusableHardwareChoice} from "../lib/model/plan/unusable-hardware.js";
 import {findUnknownQuotaName} from "../lib/notices/open-quotas.js";
-import {listFlags} from "../lib/outputs/flags-to-add.js";
 import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
 import type {CliEnvironment} from "./environment.js";
+import {readWithErrorPrefix} from "./error-prefix.js";
 import {printUnusedFlags} from "./ignored-inputs.js";
 import type {ImportContext} from "./import-lists.js";
 import {createImportCheck} from "./import-warnings.js";
@@ -50,6 +43,7 @@ import type {CliInvocation} from "./invocation.js";
 import {describeMilestoneConflict} from "./milestones.js";
 import {questionFraction} from "./mistakes.js";
 import {printOverrideNotices} from "./override-notices.js";
+import {loadBook} from "./price-book.js";
 import {
   describeOverruledRows,
   describeScaledMachines,
@@ -183,15 +177,6 @@ export async function createCliInvocation(
       );
     }
   };
-}
-
-/** Runs `read`, and rethrows any error as a single line that starts with the flag and file name. */
-export async function readWithErrorPrefix<T>(flagAndFile: string, read: () => T | Promise<T>): Promise<T> {
-  try {
-    return await read();
-  } catch (error) {
-    throw new Error(`${flagAndFile}: ${getErrorMessage(error).replaceAll("\n", "; ")}`);
-  }
 }
 
 /** Returns the scenario to plan. Flags override the --scenario file, which overrides the --cluster snapshots. */
@@ -342,79 +327,6 @@ async function readFlagInput(
   }
 
   return {...implyGrowthMode(saved), ...implyGrowthMode(flagInput)};
-}
-
-/**
- * Loads a built-in price book and applies --price-file. Warns about implausible prices not listed in --confirm-prices.
- */
-async function loadBook(
-  id: PriceBookId,
-  command: ParsedCommand,
-  {readPriceFile, importOptions}: Pick<CliInvocation, "readPriceFile"> & {importOptions: InventoryImportOptions},
-  files: CliEnvironment
-): Promise<PriceBook> {
-  const {book: file, input, confirmPrices: confirmed = []} = command;
-  const builtIn = await files.book(id);
-  const flag = formatFlagAsTyped("book", command);
-  const book =
-    file === undefined
-      ? builtIn
-      : await readWithErrorPrefix(`${flag} ${file}`, async () =>
-          readCustomBook(flag, file, await readPriceFile(), builtIn, importOptions, files)
-        );
-  if (confirmed.includes("all") || (book === builtIn && !input.prices && !input.server)) return book;
-
-  const suspicious = new Map(findSuspiciousPrices(book, input.prices ?? {}, builtIn));
-  const quote = describeSuspiciousQuote(convertLocalPrices(input).server ?? [], builtIn);
-  if (quote) suspicious.set("server", quote);
-
-  const warnings = [...suspicious].flatMap(([price, warning]) =>
-    confirmed.includes(price) ? [] : `${warning}. If the price is correct, add --confirm-prices ${price}`
-  );
-  for (const warning of truncateErrorMessageList(warnings)) files.log(warning);
-  return book;
-}
-
-/**
- * Reads the user's price book from a file. If the file is a hardware vendor's price quote instead, throws an error that
- * suggests the equivalent --prices flag.
- */
-async function readCustomBook(
-  flag: string,
-  file: string,
-  {text, notes}: DecodedTableText,
-  builtIn: PriceBook,
-  options: InventoryImportOptions,
-  files: CliEnvironment
-): Promise<PriceBook> {
-  const {log} = files;
-  const {getPurchaseSettings, parseVendorQuote, serverPriceIds, toPriceOverrides} = await import(
-    "../importers/quotes/quote.js"
-  );
-  const {describeInventoryFormatAndColumns} = await import("../importers/table/list.js");
-
-  const quote = parseVendorQuote(text, builtIn, files.loadOperationsTables(), options);
-  if (quote) {
-    log(quote.summary);
-    for (const line of [...quote.notes, ...describeInventoryFormatAndColumns(quote.layout), ...notes])
-      log(`${flag} ${file}: ${line}`);
-
-    const {usd, cores, memoryGiB, diskTB} = serverPriceIds;
-    const purchase = listFlags(getPurchaseSettings(options.scenario ?? {}), options.scenario ?? {})
-      .map((added) => ` ${added}`)
-      .join("");
-    throw new Error(
-      quote.server
-        ? `to plan with the proposed server, replace ${flag} with --prices ${formatNameNumberPairs(toPriceOverrides(quote.server))}${purchase}`
-        : `enter the price, cores, RAM and SSD of one server: replace ${flag} with --prices ${usd}:USD,${cores}:CORES,${memoryGiB}:GIB,${diskTB}:TB${purchase}`
-    );
-  }
-
-  const {book, ignoredColumns} = loadCustomPriceBook(text, builtIn, {name: file});
-  const columns = formatList(ignoredColumns.map((column) => JSON.stringify(column)));
-  for (const note of notes) log(`${flag} ${file}: ${note}`);
-  if (columns) log(`${flag} ${file}: ignored unknown ${ignoredColumns.length === 1 ? "column" : "columns"} ${columns}`);
-  return book;
 }
 
 /**

@@ -18,7 +18,7 @@ import {compareVersions, toMinorVersion} from "../lib/inputs/catalog/versions.js
 import type {CapiControllerId} from "../lib/inputs/catalog/vocabulary.js";
 import {capiVersions} from "../lib/inputs/scenario/fields.js";
 import {type EvaluatedCapacityLimit, formatLimitUsage} from "../lib/model/base/limits.js";
-import {getControllerManagerComponentId, resolveComponentVersion} from "../lib/model/demand/controllers.js";
+import {getControllerManagerComponentId, resolveComponentVersion} from "../lib/model/demand/managers.js";
 import {PLATFORMS_FILE} from "../lib/model/demand/platform.js";
 import {findNumericPerformanceTarget} from "../lib/model/demand/targets.js";
 import {type ExistingNodeGroup, listExistingNodeGroups} from "../lib/model/nodes/existing-nodes.js";

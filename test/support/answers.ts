@@ -4,8 +4,6 @@ import {stringify} from "yaml";
 import {compare} from "../../src/evidence/compare.js";
 import {summarizePredictionAccuracy} from "../../src/lib/analyses/compare/evidence.js";
 import {buildDecisionMemo, summarizeSelectedPlan} from "../../src/lib/analyses/compare/memo.js";
-import {describeWorstRegionFailure} from "../../src/lib/analyses/designs/candidates/describe.js";
-import {planAllLayouts} from "../../src/lib/analyses/designs/candidates/layouts.js";
 import {listHostingChoices} from "../../src/lib/analyses/designs/candidates/providers.js";
 import {createFleet} from "../../src/lib/analyses/designs/candidates/settings.js";
 import {compareLayouts} from "../../src/lib/analyses/designs/comparison.js";
@@ -66,8 +64,6 @@ const listStepTexts = (list: ReturnType<typeof buildScalingChecklists>[number] |
 function renderFleet(input: ScenarioInput, priced: typeof catalog) {
   const planned = plan(input, priced);
   const failure = analyzeZoneClusterAndRegionOutages(planned, priced);
-  const layouts = planAllLayouts(input, priced);
-  const present = layouts.find(({isCurrent}) => isCurrent)?.losses ?? [];
   const letters = "abcdef";
   const comparison = runSteps(compareLayouts(createFleet(input, priced, "2026-11-22"), "named"));
   const offered = comparison.rows;
@@ -100,7 +96,7 @@ function renderFleet(input: ScenarioInput, priced: typeof catalog) {
       describeFailureTolerance(failure, priced),
       ...failure.rows.map((row) => formatFailureSummary(row, priced))
     ],
-    layouts: [describeWorstRegionFailure(planned, present, priced), comparison.headline],
+    layouts: [comparison.headline],
     rollout: summarizeCreationAndUpgradeTimes(planned, estimateCreationAndUpgradeTimes(planned, priced), priced),
     steps: listStepTexts(steps),
     checks: listStepTexts(checks),

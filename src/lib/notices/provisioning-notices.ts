@@ -4,7 +4,7 @@ import {toNumberFromOneSample} from "../common/engine/value.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {getProviderMetadata} from "../inputs/catalog/vocabulary.js";
 import type {Notice} from "../model/base/bill.js";
-import {getMachineProvisioningSpeed} from "../model/demand/controllers.js";
+import {getMachineProvisioningSpeed} from "../model/demand/provisioning.js";
 import type {TraceablePlan} from "../model/plan/values.js";
 import {createNotice} from "./notice.js";
 

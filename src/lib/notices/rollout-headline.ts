@@ -4,7 +4,7 @@ import {formatDuration} from "../common/text/format.js";
 import {formatTruncatedList} from "../common/text/message-template.js";
 import {formatMessage, type MessageKey} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
-import {resolveComponentVersion} from "../model/demand/controllers.js";
+import {resolveComponentVersion} from "../model/demand/managers.js";
 import type {UnpricedPlan} from "../model/fleet/size-fleet.js";
 import {type ClusterCreationAndUpgradeTimes, describeMachineProvisioningSpeed} from "../model/rollout/rollout.js";
 import {describeUpgradeOverrun} from "../model/rollout/upgrade.js";

@@ -13,7 +13,7 @@ import {
   type CapiAndProviderVersions,
   getControllerManagerComponentId,
   resolveComponentVersion
-} from "../model/demand/controllers.js";
+} from "../model/demand/managers.js";
 import {createNotice} from "./notice.js";
 
 /** An infrastructure provider's release from the catalog, with a display name such as "CAPA v2.9". */

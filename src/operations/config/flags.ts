@@ -6,7 +6,7 @@ import type {ConfigurableComponentId} from "../../lib/inputs/catalog/flags.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {isVersionAtLeast, isVersionInRowRange} from "../../lib/inputs/catalog/versions.js";
 import {capiVersions} from "../../lib/inputs/scenario/fields.js";
-import {isInfrastructureProviderComponent, isVersionedSeparatelyFromCapi} from "../../lib/model/demand/controllers.js";
+import {isInfrastructureProviderComponent, isVersionedSeparatelyFromCapi} from "../../lib/model/demand/managers.js";
 import type {ConfigSettingWithRationale} from "./config-file.js";
 import type {ConfigGenerationInputs, TargetComponentVersions} from "./context.js";
 import type {ComponentFlagRow} from "./table-schemas.js";

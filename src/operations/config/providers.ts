@@ -9,7 +9,7 @@ import {
   getProviderMetadata
 } from "../../lib/inputs/catalog/vocabulary.js";
 import type {Scenario} from "../../lib/inputs/scenario/fields.js";
-import {getControllerManagerComponentId, resolveComponentVersion} from "../../lib/model/demand/controllers.js";
+import {getControllerManagerComponentId, resolveComponentVersion} from "../../lib/model/demand/managers.js";
 import type {ConfigGenerationInputs} from "./context.js";
 import {getComponentVersion} from "./flags.js";
 import type {ControllerDeploymentRow} from "./table-schemas.js";

@@ -13,7 +13,7 @@ import {
   getControllerManagerComponentId,
   isVersionedSeparatelyFromCapi,
   resolveComponentVersion
-} from "../../lib/model/demand/controllers.js";
+} from "../../lib/model/demand/managers.js";
 import type {ConfigGenerationInputs, TargetComponentVersions} from "./context.js";
 import {isFlagSupportedInVersion} from "./flags.js";
 import type {CapiKubernetesSupportRow} from "./table-schemas.js";

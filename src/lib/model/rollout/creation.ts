@@ -21,13 +21,9 @@ import type {Scenario} from "../../inputs/scenario/fields.js";
 import type {TraceableBomLine} from "../base/bill.js";
 import type {ManagementClusterFleetShare, SizingContext} from "../base/context.js";
 import {countManagedMachines, estimateTotalLoadToCreateClusters} from "../base/context.js";
-import {
-  getControllerManagerComponentId,
-  getMachineProvisioningSpeed,
-  type MachineProvisioningSpeed,
-  resolveComponentVersion
-} from "../demand/controllers.js";
 import {countHostedControlPlanes} from "../demand/hosted-control-planes.js";
+import {getControllerManagerComponentId, resolveComponentVersion} from "../demand/managers.js";
+import {getMachineProvisioningSpeed, type MachineProvisioningSpeed} from "../demand/provisioning.js";
 import {countMachineDeployments, getRolloutParameterEstimate, groupIdenticalWorkloadClusters} from "./groups.js";
 import {getTunedMetal3ScaleOutTimings, METAL3_SCALE_OUT_BENCHMARK_PATH} from "./scale-out.js";
 

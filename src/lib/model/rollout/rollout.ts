@@ -18,7 +18,7 @@ import {getOptionLabel} from "../../inputs/scenario/link.js";
 import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
 import {createSizingContext, type ManagementClusterFleetShare} from "../base/context.js";
 import {findManagementClusterContext} from "../base/environments.js";
-import type {MachineProvisioningSpeed} from "../demand/controllers.js";
+import type {MachineProvisioningSpeed} from "../demand/provisioning.js";
 import type {TraceableUnpricedPlan} from "../fleet/size-fleet.js";
 import {splitFleetAmongManagementClusters} from "../placement/fleet-shares.js";
 import {countCloudManagedClusters, hasNoControlPlaneMachines} from "../placement/workload-control-planes.js";

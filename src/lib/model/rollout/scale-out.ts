@@ -13,7 +13,7 @@ import type {MeasuredFleetScaleOutDurationRow} from "../../inputs/catalog/refere
 import type {RolloutBatchSizeRow} from "../../inputs/catalog/schemas.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ManagementClusterFleetShare, SizingContext} from "../base/context.js";
-import {getMachineProvisioningSpeed} from "../demand/controllers.js";
+import {getMachineProvisioningSpeed} from "../demand/provisioning.js";
 
 /** A phase of cluster creation in which all batches have the same size. */
 export interface ClusterCreationSchedulePhase {

@@ -22,7 +22,7 @@ import {formatDuration} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ManagementClusterFleetShare, SizingContext} from "../base/context.js";
-import {getMachineProvisioningSpeed} from "../demand/controllers.js";
+import {getMachineProvisioningSpeed} from "../demand/provisioning.js";
 import {provisioningHoursFormula} from "./creation.js";
 import {
   getRolloutParameterEstimate,

@@ -30,7 +30,7 @@ import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import {sealResult} from "../../inputs/scenario/saved-result.js";
 import {findMachines, listExpenses} from "../../model/cost/bom-costs.js";
 import {getCloudCommitmentTerm} from "../../model/cost/cost.js";
-import {getMachineProvisioningSpeed} from "../../model/demand/controllers.js";
+import {getMachineProvisioningSpeed} from "../../model/demand/provisioning.js";
 import {estimateSeriesPerWorkloadCluster} from "../../model/demand/workload-series.js";
 import {pinDatedGrowth} from "../../model/fleet/calendar.js";
 import {specifiesGrowth} from "../../model/fleet/projection.js";

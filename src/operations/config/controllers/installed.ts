@@ -3,7 +3,7 @@
 import type {Catalog} from "../../../lib/inputs/catalog/tables.js";
 import {isMinorVersion, isVersionAtLeast} from "../../../lib/inputs/catalog/versions.js";
 import {getProviderControllerId, providersWithOwnController} from "../../../lib/inputs/catalog/vocabulary.js";
-import {isVersionedSeparatelyFromCapi} from "../../../lib/model/demand/controllers.js";
+import {isVersionedSeparatelyFromCapi} from "../../../lib/model/demand/managers.js";
 import type {ConfigGenerationInputs} from "../context.js";
 import type {DeploymentConfigTables} from "../tables.js";
 import {findPrerequisiteOperatorVersion} from "../versions.js";

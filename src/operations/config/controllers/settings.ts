@@ -15,13 +15,10 @@ import {
 } from "../../../lib/inputs/catalog/vocabulary.js";
 import type {PlanBomLine} from "../../../lib/model/base/bill.js";
 import {getCapacityLimitRow, getLoadCoefficientRow} from "../../../lib/model/base/context.js";
-import {
-  getMachineProvisioningSpeed,
-  recommendedClientQpsFormula,
-  reconcilerConcurrencyFormula,
-  resyncsPerSecondFormula
-} from "../../../lib/model/demand/controllers.js";
+import {recommendedClientQpsFormula, reconcilerConcurrencyFormula} from "../../../lib/model/demand/controllers.js";
 import type {ManagementClusterDemand} from "../../../lib/model/demand/demand.js";
+import {resyncsPerSecondFormula} from "../../../lib/model/demand/managers.js";
+import {getMachineProvisioningSpeed} from "../../../lib/model/demand/provisioning.js";
 import {findPeak, resolveGrowth} from "../../../lib/model/fleet/calendar.js";
 import {withFleetSize} from "../../../lib/model/fleet/projection.js";
 import {findNodeGroupRunningControllers} from "../../../lib/model/nodes/pool-pods.js";

@@ -1,9 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {buildDecisionMemo, summarizeSelectedPlan} from "../../../../src/lib/analyses/compare/memo.js";
-import {describeWorstRegionFailure} from "../../../../src/lib/analyses/designs/candidates/describe.js";
 import {explainWhyLayoutIsRuledOut, planAllLayouts} from "../../../../src/lib/analyses/designs/candidates/layouts.js";
-import {computeBlastRadiusPerFailureDomain} from "../../../../src/lib/analyses/failure/losses.js";
-import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
@@ -39,17 +36,10 @@ describe("data residency", () => {
     expect(plan({...withResidency, residency: ["us-east"]}, catalog).management.clusters).toBe(1);
   });
 
-  test("opens every summary with a warning when the plan violates residency", () => {
+  test("opens the headline with a warning when the plan violates residency", () => {
     const planned = plan(single, priced);
-    const answers = [
-      formatPlanHeadline(withoutOrder(planned), priced),
-      describeWorstRegionFailure(
-        planned,
-        evaluateAsNumbers(() => computeBlastRadiusPerFailureDomain(planned, priced)),
-        priced
-      )
-    ];
-    for (const summary of answers) expect(summary.startsWith(`This plan ${reason} `), summary).toBe(true);
+    const headline = formatPlanHeadline(withoutOrder(planned), priced);
+    expect(headline.startsWith(`This plan ${reason} `), headline).toBe(true);
   });
 
   test("rules out exactly the layouts that violate residency", () => {

@@ -12,29 +12,7 @@ import {getCostBreakdownEntryLabel} from "../../../model/cost/pricing.js";
 import {roundPreservingTotal} from "../../../model/cost/rounding.js";
 import {listHubNames} from "../../../model/placement/hubs.js";
 import type {Plan, TraceablePlan} from "../../../model/plan/plan.js";
-import {prependInfeasibilityReason} from "../../../notices/headline.js";
-import {describeAffectedClusters, type FailureBlastRadius, findLargestBlastRadius} from "../../failure/messages.js";
 import type {EvaluatedManagementLayout} from "./layouts.js";
-
-/** Describes the blast radius of the worst region failure. If the plan is infeasible, the text first says why. */
-export function describeWorstRegionFailure(
-  plan: Plan,
-  losses: readonly FailureBlastRadius[],
-  catalog: Catalog
-): string {
-  const worst = findLargestBlastRadius(losses, "region");
-  const region = plan.scenario.regions.length > 1 ? worst.id : "the region";
-  return prependInfeasibilityReason(
-    plan,
-    describeAffectedClusters(countAffectedClusters(worst), region, catalog),
-    catalog
-  );
-}
-
-const countAffectedClusters = ({down, unmanaged}: FailureBlastRadius) => ({
-  down: down.clusters,
-  unmanaged: unmanaged.clusters
-});
 
 /** The name and description that users see for a management cluster layout. */
 export interface LayoutNameAndDescription {
