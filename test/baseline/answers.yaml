@@ -323,7 +323,6 @@
     - 60 clusters unmanaged, RTO 81 min; restore from backup
     - 60 clusters down; restore from backup
   layouts:
-    - If the region fails, 60 workload clusters go down.
     - 1 management cluster manages 60 workload clusters
   rollout: "Creating 60 clusters takes 2 h. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: the Cluster API v1.12 client rate limit (75 min) and control plane CPU (18 min). To fit the 8-hour upgrade window, upgrade 30 clusters at a time, with 60 surge machines."
   steps:
@@ -445,7 +444,7 @@
         actions:
           - "Now: Launch 3 × m6a.2xlarge and 5 × r6i.2xlarge. This covers the 767 clusters of the first purchase period"
           - "Now: Install with this plan's controller flags. With the default flags and 920 clusters, the core CAPI controller takes 12 minutes to catch up after a restart; its sync period is 10 minutes"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,644 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1 (staying within 5 Elastic IPs would require 607 accounts), unless you have already done so. Repeat the regional requests in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,644 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1 (staying within 5 Elastic IPs would require 607 accounts), unless you have already done so. Repeat the regional requests in every other region. This assumes 8 vCPU per worker. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
           - "By December 2027: Order 3 × r6i.2xlarge to replace 3 × m6a.2xlarge. Control plane memory runs out in May 2028, at 904 workload clusters. That is within the purchase period that starts in December 2027. This order is sized for growth to 920 clusters (June 2028)"
           - "By June 2028: Add 1 management cluster to serve us-east-1. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters. Existing workload clusters stay where they are"
           - "By June 2028: Order 8 × m6a.xlarge. Platform worker CPU runs out in October 2028, at 972 workload clusters. That is within the purchase period that starts in June 2028. This order is sized for growth to 1,008 clusters (December 2028)"
@@ -489,7 +488,7 @@
           forGrowth: 0
         actions:
           - "Now: Launch 6 × m6a.xlarge and 10 × m6a.2xlarge. This covers the 767 clusters of the first purchase period"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,612 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Repeat the regional requests in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,612 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Repeat the regional requests in every other region. This assumes 8 vCPU per worker. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
           - "By June 2027: Order 6 × m6a.2xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in September 2027, at 792 workload clusters. That is within the purchase period that starts in June 2027. This order is sized for growth to 840 clusters (December 2027)"
           - "By December 2028: Order 2 × m6a.2xlarge. Platform worker memory runs out in January 2029, at 1,022 workload clusters. This order is sized for growth to 1,104 clusters (June 2029)"
         regionBlastRadius: 0.5
@@ -531,7 +530,7 @@
         actions:
           - "Now: Launch 6 × m6a.2xlarge and 10 × r6i.2xlarge. This covers the 767 clusters of the first purchase period"
           - "Now: Install with this plan's controller flags. With the default flags and 920 clusters, the core CAPI controller takes 12 minutes to catch up after a restart; its sync period is 10 minutes"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,676 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,117 network interfaces and 3,035 security groups in us-east-1 (staying within 5 Elastic IPs would require 607 accounts), unless you have already done so. Repeat the regional requests in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,676 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,117 network interfaces and 3,035 security groups in us-east-1 (staying within 5 Elastic IPs would require 607 accounts), unless you have already done so. Repeat the regional requests in every other region. This assumes 8 vCPU per worker. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
           - "By December 2027: Order 6 × r6i.2xlarge to replace 6 × m6a.2xlarge. Control plane memory runs out in May 2028, at 904 workload clusters. That is within the purchase period that starts in December 2027. This order is sized for growth to 920 clusters (June 2028)"
           - "By June 2028: Add 2 management clusters to serve us-east-1 and eu-west-1. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters. Existing workload clusters stay where they are"
           - "By June 2028: Order 16 × m6a.2xlarge. Platform worker CPU runs out in October 2028, at 972 workload clusters. That is within the purchase period that starts in June 2028. This order is sized for growth to 1,008 clusters (December 2028)"
@@ -577,7 +576,7 @@
           forGrowth: 0
         actions:
           - "Now: Launch 11 × m6a.xlarge and 10 × m6a.2xlarge. This covers the 767 clusters of the first purchase period"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,636 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,115 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Repeat the regional requests in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,636 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,115 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Repeat the regional requests in every other region. This assumes 8 vCPU per worker. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
           - "By June 2027: Order 6 × m6a.2xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in September 2027, at 792 workload clusters. That is within the purchase period that starts in June 2027. This order is sized for growth to 840 clusters (December 2027)"
           - "By December 2027: Order 1 × m6a.xlarge. Fleet controller CPU runs out in June 2028, at 915 workload clusters. That is within the purchase period that starts in December 2027. This order is sized for growth to 920 clusters (June 2028)"
           - "By December 2028: Order 2 × m6a.2xlarge. Platform worker memory runs out in January 2029, at 1,022 workload clusters. This order is sized for growth to 1,104 clusters (June 2029)"
@@ -799,7 +798,6 @@
     - 350 clusters down; other clusters stay managed
     - 350 clusters down; other clusters stay managed
   layouts:
-    - If us-east-1 fails, 350 workload clusters go down.
     - Each region manages its own workload clusters
   rollout: "Creating 700 clusters takes 6.8 h. This estimate is based on the largest management cluster, which manages 350 of them. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: control plane CPU (1.5 h) and the Cluster API v1.13 client rate limit (88 min). To fit the 8-hour upgrade window, upgrade 350 clusters at a time, with 700 surge machines. Time estimates assume that AWS provisions 10 machines at a time and takes 35 s per machine (range: 30 s to 40 s). You can change both values in Settings."
   steps:
@@ -910,7 +908,7 @@
           forGrowth: 0
         actions:
           - "Now: Launch 3 × Standard_D8s_v5, 5 × Standard_D4s_v5 and 78 × Standard_D16s_v5. This covers the 164 clusters of the first purchase period"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,472 vCPU and 520 public IP addresses (staying within 10 public IP addresses would require 52 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,472 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,472 vCPU and 520 public IP addresses (staying within 10 public IP addresses would require 52 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,472 vCPU for your VM family. This assumes 8 vCPU per worker. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
           - "By June 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 164 workload clusters. This order is sized for growth to 180 clusters (December 2027)"
           - "By December 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 181 workload clusters. This order is sized for growth to 197 clusters (June 2028)"
           - "By June 2028: Order 9 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2028, at 198 workload clusters. This order is sized for growth to 216 clusters (December 2028)"
@@ -955,7 +953,7 @@
           forGrowth: 0
         actions:
           - "Now: Launch 16 × Standard_D4s_v5 and 80 × Standard_D16s_v5. This covers the 164 clusters of the first purchase period"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,504 vCPU and 522 public IP addresses (staying within 10 public IP addresses would require 53 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,504 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,504 vCPU and 522 public IP addresses (staying within 10 public IP addresses would require 53 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,504 vCPU for your VM family. This assumes 8 vCPU per worker. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
           - "By June 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 166 workload clusters. This order is sized for growth to 180 clusters (December 2027)"
           - "By December 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 182 workload clusters. This order is sized for growth to 197 clusters (June 2028)"
           - "By June 2028: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2028, at 200 workload clusters. That is within the purchase period that starts in June 2028. This order is sized for growth to 216 clusters (December 2028)"
@@ -1000,7 +998,7 @@
           forGrowth: 0
         actions:
           - "Now: Launch 6 × Standard_D8s_v5, 10 × Standard_D4s_v5 and 156 × Standard_D16s_v5. This covers the 164 clusters of the first purchase period"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 16,512 vCPU and 522 public IP addresses (staying within 10 public IP addresses would require 53 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 16,512 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 16,512 vCPU and 522 public IP addresses (staying within 10 public IP addresses would require 53 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 16,512 vCPU for your VM family. This assumes 8 vCPU per worker. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
           - "By June 2027: Order 16 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 164 workload clusters. This order is sized for growth to 180 clusters (December 2027)"
           - "By December 2027: Order 16 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 181 workload clusters. This order is sized for growth to 197 clusters (June 2028)"
           - "By June 2028: Order 18 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2028, at 198 workload clusters. This order is sized for growth to 216 clusters (December 2028)"
@@ -1222,7 +1220,6 @@
     - 150 clusters down; restore from backup
     - 150 clusters down; restore from backup
   layouts:
-    - If the region fails, 150 workload clusters go down.
     - 1 management cluster manages 150 workload clusters
   rollout: "Creating 150 clusters takes 3 h. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: estimated controller throughput (14 min) and control plane CPU (14 min). To fit the 8-hour upgrade window, upgrade 22 clusters at a time, with 22 surge machines. Time estimates assume that Azure provisions 10 machines at a time and takes 2 min per machine (range: 2 min to 5 min). You can change both values in Settings."
   steps:
