@@ -9,8 +9,12 @@ import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import type {Approval} from "../lib/inputs/scenario/approval.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {parseScenarioFile, validateScenario} from "../lib/inputs/scenario/file.js";
+import {omitResult} from "../lib/inputs/scenario/saved-result.js";
 import {completeScenario, resolvePriceBookIds} from "../lib/inputs/scenario/scenario.js";
+import {resolveFleetSize} from "../lib/model/plan/prepare.js";
+import {keepPlacement} from "../lib/model/plan/saved-counts.js";
 import type {CliEnvironment} from "./environment.js";
+import {choosesHubs} from "./saved-plan.js";
 import {readScenarioText} from "./saved-scenario.js";
 
 /** What an earlier release approved. */
@@ -35,7 +39,13 @@ export async function readEarlierClaim(
 }
 
 /** Returns a copy of a scenario in which the file's plan is approved. */
-export type ApplyApproval = (saved: ScenarioInput) => ScenarioInput;
+type ApplyApproval = (saved: ScenarioInput) => ScenarioInput;
+
+export interface ApprovedFile {
+  readonly approve: ApplyApproval;
+  /** Returns a scenario that has this approval, with each region at its approved hub although the fleet has changed. */
+  readonly keepHubs: (current: ScenarioInput, flags: ScenarioInput) => ScenarioInput;
+}
 
 /**
  * Reads the approval of a scenario file, or approves the plan in a plan file.
@@ -47,9 +57,26 @@ export async function readApprovedFile(
   catalog: Catalog,
   files: CliEnvironment,
   today: string
-): Promise<ApplyApproval> {
+): Promise<ApprovedFile> {
   const text = await readScenarioText(file, files);
   const {input} = parseScenarioFile(text, catalog);
+  const approve = await readApproval(text, input, file, catalog, files, today);
+  const original = resolveFleetSize(approve(omitResult(input)), catalog, today);
+  const keepHubs = (current: ScenarioInput, flags: ScenarioInput) =>
+    current.keptPlacement?.length || choosesHubs(flags, original)
+      ? current
+      : {...current, ...keepPlacement(original, current, catalog)};
+  return {approve, keepHubs};
+}
+
+async function readApproval(
+  text: string,
+  input: ScenarioInput,
+  file: string,
+  catalog: Catalog,
+  files: CliEnvironment,
+  today: string
+): Promise<ApplyApproval> {
   const content = parseJson(extractSettingsDocument(text)) as Readonly<Record<string, unknown>>;
   const isPlan = String(content.schema).startsWith("headroom.plan/");
 

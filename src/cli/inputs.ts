@@ -99,7 +99,7 @@ export async function createCliInvocation(
   const loadBooks = (ids: readonly PriceBookId[]) =>
     Promise.all(ids.map((id, index) => (index ? files.book(id) : book(id))));
   const today = command.today ?? files.today;
-  const approve =
+  const approval =
     approvedFile === undefined
       ? undefined
       : await readWithErrorPrefix(`--approved ${approvedFile}`, async () =>
@@ -133,7 +133,7 @@ export async function createCliInvocation(
       prepareScenario(input, withPriceBooks(catalog, await loadBooks(resolvePriceBookIds(input))), today).catalog,
     withFlags(saved: ScenarioInput): ScenarioInput {
       const resized = resizeSavedFleet(saved, command.input);
-      const approved = approve?.(resized) ?? resized;
+      const approved = approval?.approve(resized) ?? resized;
       const location = followsManifests(command) && importCheck.getFleet()?.location;
       const placed = location ? followImportedRegions(approved, location) : approved;
       // The saved rows show what the plan's growth refers to.
@@ -162,7 +162,8 @@ export async function createCliInvocation(
       if (excess) log(`${excess}. The plan is sized for that maximum.`);
       const note = describeScaledMachines(saved, command.input, sized);
       for (const sentence of [note, ...describeOverruledRows(sized, command)]) if (sentence) log(sentence);
-      return locate(sized);
+      const located = locate(sized);
+      return approval?.keepHubs(located, command.input) ?? located;
     },
     async rejectUnknownPrice({prices}: ScenarioInput, bookId?: PriceBookId): Promise<void> {
       if (!prices) return;

@@ -4,6 +4,7 @@ import {forecastGrowth} from "../lib/analyses/growth/forecast.js";
 import {openSavedPlan, readResult} from "../lib/analyses/legacy/migrate.js";
 import {describeTcoChange, findHardwareChanges} from "../lib/analyses/saved/changes.js";
 import {describeKeptCount, describeLostRecord} from "../lib/analyses/saved/count-notices.js";
+import {isSameData} from "../lib/common/engine/memoize-by-value.js";
 import {getDisplayCurrency} from "../lib/common/text/currency.js";
 import {withPriceBooks} from "../lib/inputs/catalog/catalog-prices.js";
 import {describeEarlierRelease, type EarlierReleaseResults} from "../lib/inputs/scenario/earlier-release.js";
@@ -56,7 +57,7 @@ export async function openSavedScenario(
   if (!keepsCount) return settings;
 
   const restored = {...settings, ...kept};
-  if (isUnchanged || !updatesFleet(call)) return restored;
+  if (isUnchanged || !updatesFleet(call, restored)) return restored;
 
   const updated = await withListPrices(call.withFlags(restored), call);
   const placed = {...restored, ...keepPlacement(opened, updated.input, updated.catalog)};
@@ -77,11 +78,15 @@ function changesPlan(settings: ScenarioInput, saved: ScenarioInput, call: CliInv
 }
 
 /** Returns whether the command line changes the size of the regions, and leaves their hubs to Headroom. */
-function updatesFleet({command: {input}}: CliInvocation): boolean {
-  const choosesHubs =
-    input.hubs ?? input.globalRegion ?? input.placement ?? input.keptPlacement ?? input.managementRegions;
-  return (input.classes ?? input.clusters ?? input.regionClusters) !== undefined && choosesHubs === undefined;
+function updatesFleet({command: {input}}: CliInvocation, saved: ScenarioInput): boolean {
+  return (input.classes ?? input.clusters ?? input.regionClusters) !== undefined && !choosesHubs(input, saved);
 }
+
+/** Returns whether some flags choose other hubs than a saved plan's settings do. */
+export const choosesHubs = (flags: ScenarioInput, saved: ScenarioInput): boolean =>
+  (["hubs", "globalRegion", "placement", "keptPlacement", "managementRegions"] as const).some(
+    (key) => flags[key] !== undefined && !isSameData(flags[key], saved[key])
+  );
 
 /** Returns whether the command line decides the number of management clusters itself. */
 function choosesCount({command: {input, approvedFile, name, scaleTier}, snapshots}: CliInvocation): boolean {

@@ -173,3 +173,35 @@ describe("a configuration folder from release 0.10.0", () => {
     expect(folder.get("README.md")).toContain("westeurope and switzerlandnorth");
   });
 });
+
+describe("an approved plan that was placed by load", () => {
+  const list = (frankfurt: number, dallas: number, singapore: number) =>
+    `name,region,clusters,control plane,workers
+a,Frankfurt,${frankfurt},3,20
+b,London,40,3,12
+c,Chicago,90,3,20
+d,Dallas,${dallas},3,8
+e,Singapore,${singapore},3,10
+f,Tokyo,25,3,6`;
+  const flags = "--provider vsphere --layout regional --sized-for first-order --format json";
+  const run = async (line: string, texts: Record<string, string>) =>
+    (await commandLine(`plan ${flags} ${line}`, texts, {today: TODAY})).output;
+  const listHubs = (json: string): string[] =>
+    JSON.parse(json).management.regions.map(({managedFrom}: {managedFrom: string}) => managedFrom);
+
+  test("keeps each region at its hub when a changed list is imported", async () => {
+    const line = "--classes list.csv --management-regions 3";
+    const approved = await run(`${line} --placement balanced`, {"list.csv": list(60, 30, 50)});
+    const texts = {"list.csv": list(70, 36, 44), "approved.json": approved};
+    expect(listHubs(await run(`${line} --placement balanced`, texts))).not.toEqual(listHubs(approved));
+    expect(listHubs(await run(`${line} --approved approved.json`, texts))).toEqual(listHubs(approved));
+  });
+
+  test("keeps a chosen count that several environments share", async () => {
+    const line = "--clusters 300 --regions a,b,c,d,e,f --environments production:0.7,test:0.3 --management-clusters 5";
+    const approved = await run(line, {});
+    const {firstOrder} = JSON.parse(await run(`${line} --approved approved.json`, {"approved.json": approved}));
+    expect(JSON.parse(approved).firstOrder.management.clusters).toBe(5);
+    expect(firstOrder.management.clusters).toBe(5);
+  });
+});

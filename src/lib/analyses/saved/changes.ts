@@ -117,11 +117,13 @@ function comparePools(saved: Plan, current: Plan, catalog: Catalog): string[] {
     if (!old) return row && !row.isInGlobalTier ? contrast(`no ${row.name} pool`, describeNodes(row)) : [];
     if (!old.chosen.count) return [];
 
-    const pool = `${old.name} on ${describeNodes(old)}`;
+    const isOneOfSeveral = [...before.values()].some((other) => other !== old && other.name === old.name);
+    const name = isOneOfSeveral && old.location.region ? `${old.name} in ${old.location.region}` : old.name;
+    const pool = `${name} on ${describeNodes(old)}`;
     if (!row) return contrast(pool, "no such pool");
     if (describeNodes(old) !== describeNodes(row)) return contrast(pool, describeNodes(row));
     const [oldDisk, disk] = [old, row].map(({diskGiB}) => `${formatNumber(Math.round(diskGiB))} GiB`);
-    return oldDisk === disk ? [] : contrast(`${old.name} on disks of ${oldDisk}`, `${disk}`);
+    return oldDisk === disk ? [] : contrast(`${name} on disks of ${oldDisk}`, `${disk}`);
   });
 }
 

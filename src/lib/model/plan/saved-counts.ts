@@ -76,8 +76,9 @@ function findCountSettings(input: ScenarioInput, counts: Counts, catalog: Catalo
  */
 export function keepPlacement(before: ScenarioInput, after: ScenarioInput, catalog: Catalog): ScenarioInput {
   const planned = plan(before, catalog);
-  const {regions, approved, lockHardware} = planned.scenario;
-  if (regions.length < 2 || approved || lockHardware) return {};
+  // An approval or a lock records the assignments only if geography made them.
+  const {regions, approved, lockHardware, keptPlacement} = planned.scenario;
+  if (regions.length < 2 || approved?.placement || (lockHardware && keptPlacement.length)) return {};
 
   const updated = plan(after, catalog);
   const names = listRegionNames(updated.scenario);
