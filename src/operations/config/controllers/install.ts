@@ -229,7 +229,7 @@ function formatPatchCommand(manager: ControllerWithPlannedSettings, context: Con
   const patch = [
     `patch_manager ${namespace} ${deployment} ${container}`,
     `'${JSON.stringify(toContainerResources(resources))}'`,
-    chooseControllerReplicas(manager),
+    chooseControllerReplicas(manager, context),
     quoteJson(podAntiAffinity),
     quoteJson(nodeAffinity),
     ...omitDefaultSettings(settings).map(formatFlagArgument),
@@ -299,7 +299,7 @@ function buildDeploymentSpec(manager: ControllerWithPlannedSettings, context: Co
     resources: toContainerResources(manager.resources)
   };
   return {
-    replicas: chooseControllerReplicas(manager),
+    replicas: chooseControllerReplicas(manager, context),
     affinity: buildControllerAffinity(manager, context),
     containers: [container]
   };

@@ -78,7 +78,7 @@ function formatMergePatch(
   const {requests, limits} = toContainerResources(resources);
   const params = {
     ...manager.row,
-    replicas: chooseControllerReplicas(manager),
+    replicas: chooseControllerReplicas(manager, context),
     affinity: buildControllerAffinity(manager, context),
     env: env.length ? env : undefined,
     resources: {requests, limits: findProviderMetadata(manager.component)?.limitsCpu ? {...limits, cpu: null} : limits}

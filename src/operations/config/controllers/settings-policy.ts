@@ -43,7 +43,7 @@ export function generateControllerAdmissionPolicies(context: ConfigGenerationInp
         ...controller.row,
         flags: toCelLiteral(omitDefaultSettings(controller.settings).map(formatFlagArgument)),
         resources: toCelLiteral(toContainerResources(controller.resources)),
-        replicas: chooseControllerReplicas(controller),
+        replicas: chooseControllerReplicas(controller, context),
         podAntiAffinity: toDynamicCel(podAntiAffinity),
         nodeAffinity: nodeAffinity && toDynamicCel(nodeAffinity)
       };

@@ -42,6 +42,7 @@ import {
   listCapiControllerDeployments
 } from "../providers.js";
 import {renderKubernetesObjectsByTemplateId} from "../template-renderer.js";
+import {hasRoomForStandbys} from "./standbys.js";
 
 /**
  * Returns the flag that enables leader election, if the upstream manifest omits it. Without leader election, two CAPM3
@@ -656,10 +657,14 @@ function managerNode({plan}: Pick<ConfigGenerationInputs, "plan">): PlanBomLine 
  */
 const SINGLE_REPLICA_COMPONENTS: readonly string[] = ["capd", "capim"];
 
-/** Returns a controller's replica count: 2 if it uses leader election and supports a standby, and otherwise 1. */
-export function chooseControllerReplicas({row, component, settings}: Tuned): number {
+/** Returns a controller's replica count: 2 if it supports a standby and the pool has room for one, and otherwise 1. */
+export function chooseControllerReplicas({row, component, settings}: Tuned, context: ConfigGenerationInputs): number {
   const elects = row.elects !== "" || settings.some(({name, value}) => name === "--leader-elect" && value === true);
-  return elects && !SINGLE_REPLICA_COMPONENTS.includes(component) ? 2 : 1;
+  return elects &&
+    !SINGLE_REPLICA_COMPONENTS.includes(component) &&
+    hasRoomForStandbys(context.plan, managerNode(context))
+    ? 2
+    : 1;
 }
 
 /** The first Kubernetes version that supports `matchLabelKeys` in pod affinity by default. */
