@@ -20,7 +20,7 @@ const reopen = async (flags: string, saved: string, others = {}) =>
   JSON.parse((await run(`plan ${flags}`, saved, others)).output);
 
 async function importPlan(saved: string): Promise<Approval> {
-  const approve = await readApprovedFile("saved.json", catalog, cliFiles({read: () => saved}), "2026-12-29");
+  const {approve} = await readApprovedFile("saved.json", catalog, cliFiles({read: () => saved}), "2026-12-29");
   return approve({}).approved as Approval;
 }
 

@@ -53,6 +53,15 @@ const regressions: readonly Fleet[] = [
     remoteManagement: false,
     environments: twoEnvironments
   },
+  // The control plane's disks hold the volumes of Thanos Receive, which exceed those of a Prometheus pair.
+  {
+    ...inCities({Frankfurt: 0.7, Sydney: 0.3}),
+    clusters: 279,
+    machinesPerCluster: 44,
+    provider: "oci",
+    platform: "aks-local",
+    centraliseMetrics: true
+  },
   // Thanos Receive's routers, queriers and rulers run on Rancher's control plane.
   {
     clusters: 11,

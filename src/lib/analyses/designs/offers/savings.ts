@@ -2,6 +2,7 @@
 // like a design.
 
 import {groups, sort} from "d3-array";
+import {lazy} from "../../../common/engine/value.js";
 import {formatPercent, formatUsd, lowerFirst, upperFirst} from "../../../common/text/format.js";
 import type {MessageParams} from "../../../common/text/message-template.js";
 import {getModelParameterRow, getRuleFraction} from "../../../inputs/catalog/lookup.js";
@@ -196,11 +197,18 @@ function mayCostLess({id, changes}: SavingOption, fleet: Fleet): boolean {
   const planners = isPool
     ? [fleet.planPeak, fleet.planAtShare(1 / 3), fleet.planAtShare(2 / 3)]
     : [fleet.planPeak, fleet.planStart];
-  return planners.some((planWith) => {
+  const differences = planners.map((planWith) => {
     const getUsd = (applied: ScenarioInput) => planWith(applied).cost?.month.plan ?? 0;
-    return getUsd(changes) < getUsd({});
+    return lazy(() => getUsd(changes) - getUsd({}));
   });
+  if (differences.some((getUsd) => getUsd() < 0)) return true;
+
+  // On the same servers from scratch, a tier can still spare a forecast the server that it adds later.
+  return id.startsWith("dedicated-") && differences.every((getUsd) => getUsd() === 0) && addsServersLater(fleet);
 }
+
+const addsServersLater = ({input, catalog, today}: Fleet): boolean =>
+  forecastGrowth(input, catalog, today).orders.some(({kind, month}) => kind === "server" && month > 0);
 
 function getsWorkersLater({planBom, planPeak}: Fleet): boolean {
   const countCompact = ({management, bill}: Plan) =>
