@@ -13,7 +13,7 @@ export function checkQuerySize(
 ): Notice | undefined {
   if (!bill.some(({role, basis}) => role === "thanos-query" && basis === "demand")) return undefined;
 
-  const {constant, rule} = createSizingContext(scenario, catalog);
+  const {constant, rule} = evaluateAsNumbers(() => createSizingContext(scenario, catalog));
   const {pods, containers, replicas, max} = evaluateAsNumbers(() => ({
     pods: constant("pods-per-node").likely,
     containers: constant("containers-per-pod").likely,
