@@ -14,7 +14,7 @@ import {completeScenario, resolvePriceBookIds} from "../lib/inputs/scenario/scen
 import {resolveFleetSize} from "../lib/model/plan/prepare.js";
 import {keepPlacement} from "../lib/model/plan/saved-counts.js";
 import type {CliEnvironment} from "./environment.js";
-import {choosesHubs} from "./saved-plan.js";
+import {choosesHubs} from "./hub-flags.js";
 import {readScenarioText} from "./saved-scenario.js";
 
 /** What an earlier release approved. */

@@ -4,7 +4,6 @@ import {forecastGrowth} from "../lib/analyses/growth/forecast.js";
 import {openSavedPlan, readResult} from "../lib/analyses/legacy/migrate.js";
 import {describeTcoChange, findHardwareChanges} from "../lib/analyses/saved/changes.js";
 import {describeKeptCount, describeLostRecord} from "../lib/analyses/saved/count-notices.js";
-import {isSameData} from "../lib/common/engine/memoize-by-value.js";
 import {getDisplayCurrency} from "../lib/common/text/currency.js";
 import {withPriceBooks} from "../lib/inputs/catalog/catalog-prices.js";
 import {describeEarlierRelease, type EarlierReleaseResults} from "../lib/inputs/scenario/earlier-release.js";
@@ -17,6 +16,7 @@ import {planBom} from "../lib/model/plan/bom-plan.js";
 import {type PreparedScenario, prepareScenario, resolveFleetSize} from "../lib/model/plan/prepare.js";
 import {findKeptSettings, keepPlacement} from "../lib/model/plan/saved-counts.js";
 import {listFlags} from "../lib/outputs/flags-to-add.js";
+import {choosesHubs} from "./hub-flags.js";
 import type {CliInvocation} from "./invocation.js";
 
 /**
@@ -81,12 +81,6 @@ function changesPlan(settings: ScenarioInput, saved: ScenarioInput, call: CliInv
 function updatesFleet({command: {input}}: CliInvocation, saved: ScenarioInput): boolean {
   return (input.classes ?? input.clusters ?? input.regionClusters) !== undefined && !choosesHubs(input, saved);
 }
-
-/** Returns whether some flags choose other hubs than a saved plan's settings do. */
-export const choosesHubs = (flags: ScenarioInput, saved: ScenarioInput): boolean =>
-  (["hubs", "globalRegion", "placement", "keptPlacement", "managementRegions"] as const).some(
-    (key) => flags[key] !== undefined && !isSameData(flags[key], saved[key])
-  );
 
 /** Returns whether the command line decides the number of management clusters itself. */
 function choosesCount({command: {input, approvedFile, name, scaleTier}, snapshots}: CliInvocation): boolean {

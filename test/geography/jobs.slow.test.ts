@@ -1,12 +1,14 @@
 // Checks the figures that three planning jobs depend on: mines on satellite links, ports with data residency, and a
 // SaaS fleet on Azure.
 
+import {min} from "d3-array";
 import {JSDOM} from "jsdom";
 import {describe, expect, test} from "vitest";
 import {buildArchitectureDiagram} from "../../src/lib/analyses/bom/architecture.js";
 import {buildBom} from "../../src/lib/analyses/bom/bom.js";
 import {buildDecisionMemo} from "../../src/lib/analyses/compare/memo.js";
 import {summarizeLargestFailures} from "../../src/lib/analyses/failure/largest.js";
+import {computePoolOutlook} from "../../src/lib/analyses/queries/pool-outlook.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {renderArchitectureSvg} from "../../src/lib/outputs/architecture-svg.js";
 import {listLabels} from "../../src/lib/outputs/layouts.js";
@@ -138,4 +140,12 @@ describe("two hubs of unequal size", () => {
     for (const {quantity, item} of pools)
       expect(legend.join()).toMatch(new RegExp(`\\b${quantity}\\b[–\\d]* × ${item}`));
   });
+});
+
+test("the BOM's first pool to grow does so at the Overview's capacity, although the rows are small", async () => {
+  const sites = ["Perth,3,120", "Adelaide,2,10", "Darwin,2,12"];
+  const {scenario} = parseFleet(["Site,Clusters,Total nodes", ...sites].join("\n"));
+  const plan = openPlan({...scenario, provider: "nutanix"}, today);
+  const {capacities} = computePoolOutlook(plan.forecast());
+  expect(min(Object.values(capacities), ({clusters}) => clusters)).toBe((await plan.ask("forecast")).enough);
 });

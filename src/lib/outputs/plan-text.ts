@@ -24,7 +24,7 @@ import {describeCapacity, describeSupportedFleet, formatForecastSummaryParagraph
 import {describeLateDelivery} from "../analyses/growth/late-delivery.js";
 import {describeNextOrder, describeOrders} from "../analyses/growth/next-order.js";
 import {buildOrderBom} from "../analyses/growth/order-bom.js";
-import {getBomRunway, getRunway} from "../analyses/growth/runway.js";
+import {getBomRunway, getPoolCapacity, getRunway} from "../analyses/growth/runway.js";
 import {describeChangeSinceApproval} from "../analyses/growth/since-approval.js";
 import {
   findPoolCapacity,
@@ -60,7 +60,6 @@ import {listOmittedCostNames} from "../model/cost/cost.js";
 import {roundUpToOrderableDiskGiB} from "../model/cost/disk-size.js";
 import {formatBomRegion} from "../model/cost/pricing.js";
 import type {BomPlan} from "../model/plan/bom-plan.js";
-import {getCapacity} from "../model/plan/capacity.js";
 import {isProvidedByManagedService} from "../model/plan/hardware.js";
 import type {Plan} from "../model/plan/plan.js";
 import {describePurchasedMachinesAndDisks} from "../model/plan/roll-up.js";
@@ -283,7 +282,7 @@ function formatDetails(
       ),
     costBreakdownSection(plan, bom, catalog),
     forecast && formatPaymentsByYear(forecast),
-    nodeUtilizationSection(plan, catalog),
+    nodeUtilizationSection(bomPlan, catalog),
     limitsSection(plan),
     quotasSection(buildQuotaTableRows(plan, catalog))
   );
@@ -384,8 +383,9 @@ function costBreakdownSection(plan: Plan, {lines, currency}: Bom, catalog: Catal
   );
 }
 
-function nodeUtilizationSection(plan: Plan, catalog: Catalog): string {
-  const capacity = getCapacity(plan);
+function nodeUtilizationSection(bomPlan: BomPlan, catalog: Catalog): string {
+  const plan = bomPlan.ordered;
+  const capacity = getPoolCapacity(bomPlan);
   const formatUsage = ({used, usedHigh, nodeSize}: NodeUtilization) =>
     `${formatPercent(used / nodeSize)} (${formatPercent(usedHigh / nodeSize)})`;
   const rows = listPoolRows(plan, catalog).map((row) => [

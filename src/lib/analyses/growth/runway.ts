@@ -17,9 +17,10 @@ import type {RegionHosts} from "../../model/design/hosts.js";
 import {MAX_WORKLOAD_CLUSTERS} from "../../model/fleet/capacity-search.js";
 import {type FleetSize, withFleetSize} from "../../model/fleet/projection.js";
 import {scaleFleetToClusterCount, scaleScenarioToClusterCount} from "../../model/placement/fleet-scaling.js";
+import type {BomPlan} from "../../model/plan/bom-plan.js";
 import {isSizedForGrowth} from "../../model/plan/bom-plan.js";
 import {keepBucket, scaleBucket} from "../../model/plan/bucket-fill.js";
-import {type Capacity, type Ceiling, findCapacity} from "../../model/plan/capacity.js";
+import {type Capacity, type Ceiling, findCapacity, getCapacity as getPlanCapacity} from "../../model/plan/capacity.js";
 import type {Period} from "../../model/plan/periods.js";
 import {isExhausted, listResourceUses, type ResourceKind, resourceKinds} from "../../model/plan/resource-uses.js";
 import {findInstalled, hasFlexiblePools, listChoices, listNodes, runsOnKnownHosts} from "../../model/plan/stock.js";
@@ -166,6 +167,16 @@ export function listMissingRegions(forecast: GrowthForecast): string[] {
 /** Returns whether a later fleet is today's fleet scaled to another number of clusters. */
 export const keepsMachinesPerCluster = ({clusters, machines}: FleetSize, today: Scenario): boolean =>
   scaleScenarioToClusterCount(today, clusters).machines === machines;
+
+/**
+ * Returns the capacity of a BOM's pools. Like the runway, it scales today's fleet table, because the first order's rows
+ * are already rounded to whole clusters.
+ */
+export function getPoolCapacity({inputs, ordered}: BomPlan): Capacity {
+  const keepsMix = keepsMachinesPerCluster(ordered.scenario, inputs) && keepsRegions(ordered.scenario, inputs);
+  if (!inputs.classes.length || !keepsMix) return getPlanCapacity(ordered);
+  return findCapacity(ordered, {scale: (clusters) => scaleScenarioToClusterCount(inputs, clusters)});
+}
 
 /** Returns whether a later fleet has the regional counts of today's fleet at its size, apart from rounding. */
 function keepsRegions({clusters, classes}: FleetSize, today: Scenario): boolean {
