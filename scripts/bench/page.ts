@@ -106,7 +106,9 @@ export async function serveCheckout(root: string): Promise<Site> {
 }
 
 export function formatLink({address, defaultsVersion}: Site, path: string, plan: ScenarioInput): string {
-  const query = formatScenarioQuery(plan, catalog);
+  // Releases before 0.11.0 have no locations, and would show a warning.
+  const {regionLocations: _, ...unlocated} = plan;
+  const query = formatScenarioQuery(defaultsVersion > 17 ? plan : unlocated, catalog);
   return address + path + query.replace(/&v=\d+$/, `&v=${defaultsVersion}`);
 }
 
