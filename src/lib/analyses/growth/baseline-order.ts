@@ -16,7 +16,7 @@ import {listPurchaseOrders} from "./next-order.js";
 import {addsHardware} from "./orders/item.js";
 import type {Order} from "./orders/schedule.js";
 import {listHeld} from "./orders/schedule.js";
-import {getRunway} from "./runway.js";
+import {type CapacityShortage, getRunway} from "./runway.js";
 
 /** What a what-if needs to know about its baseline. It is plain data, so that a worker can send it to a page. */
 export interface BaselineOrder {
@@ -70,7 +70,7 @@ export function judgeBaselineOrder(
     return {cover: `This plan does not use ${share}the baseline's ${hardware}.`, next: ""};
   }
 
-  const shortage = findShortage(forecast);
+  const shortage = stock.isShort ? undefined : findShortage(forecast);
   const end = (months.at(-1) as GrowthForecastMonth).fleet.date;
   const span = shortage ? `until ${formatForecastDate(shortage.date)}` : `through ${formatForecastDate(end)}`;
   const [cover, fail] = /^1 \w+$/.test(hardware) ? ["covers", "does not cover"] : ["cover", "do not cover"];
@@ -84,9 +84,15 @@ export function judgeBaselineOrder(
   };
 }
 
-/** A quota is raised without an order. */
-const findShortage = (forecast: GrowthForecast) =>
-  getRunway(forecast).shortages.find(({kind}) => kind !== "quota" && kind !== "account");
+/** Finds the first shortage, without searching the capacity of later orders. A quota is raised without an order. */
+function findShortage(forecast: GrowthForecast): CapacityShortage | undefined {
+  const {listThrough} = getRunway(forecast);
+  for (const month of forecast.months.keys()) {
+    const shortage = listThrough(month).find(({kind}) => kind !== "quota" && kind !== "account");
+    if (shortage) return shortage;
+  }
+  return undefined;
+}
 
 /** Returns whether a what-if buys the baseline's servers, but its own VMs fill them in another month. */
 function dependsOnVmSizes(approved: GrowthForecast, own: GrowthForecast): boolean {
