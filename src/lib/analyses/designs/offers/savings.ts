@@ -204,7 +204,13 @@ function mayCostLess({id, changes}: SavingOption, fleet: Fleet): boolean {
   if (differences.some((getUsd) => getUsd() < 0)) return true;
 
   // On the same servers from scratch, a tier can still spare a forecast the server that it adds later.
-  return id.startsWith("dedicated-") && differences.every((getUsd) => getUsd() === 0) && addsServersLater(fleet);
+  const addsPool = () => fleet.planPeak(changes).bill.length > fleet.planPeak({}).bill.length;
+  return (
+    id.startsWith("dedicated-") &&
+    addsPool() &&
+    differences.every((getUsd) => getUsd() === 0) &&
+    addsServersLater(fleet)
+  );
 }
 
 const addsServersLater = ({input, catalog, today}: Fleet): boolean =>
