@@ -96,7 +96,7 @@ export function renderMinimumRequirementsTable(plan: Plan): HTMLElement {
   );
 }
 
-/** Renders each region's fleet. If the BOM is sized for growth, today's counts stand beside those that it is sized for. */
+/** Renders each region's fleet. If the BOM is sized for growth, it lists today's counts too. */
 export function renderFleetByRegionTable({today, ordered}: BomPlan): HTMLElement {
   const isResized = (["clusters", "machines"] as const).some((key) => today.scenario[key] !== ordered.scenario[key]);
   const rows = ordered.management.regions.map((region, index) => {
