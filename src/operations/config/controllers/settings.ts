@@ -657,7 +657,7 @@ function managerNode({plan}: Pick<ConfigGenerationInputs, "plan">): PlanBomLine 
  */
 const SINGLE_REPLICA_COMPONENTS: readonly string[] = ["capd", "capim"];
 
-/** Returns a controller's replica count: 2 if it supports a standby and the pool has room for one, and otherwise 1. */
+/** Returns a controller's replica count: 2 if it supports a standby that fits in its pool, and otherwise 1. */
 export function chooseControllerReplicas({row, component, settings}: Tuned, context: ConfigGenerationInputs): number {
   const elects = row.elects !== "" || settings.some(({name, value}) => name === "--leader-elect" && value === true);
   return elects &&

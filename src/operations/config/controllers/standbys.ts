@@ -11,8 +11,8 @@ const MAX_SHARE = 0.95;
 const controllerNames: readonly string[] = Object.values(capiControllerManagerDisplayNames);
 
 /**
- * Returns whether the standbys leave room for the other pods while a node is down. They are cluster-critical, so they
- * would otherwise evict those pods. In a two-node pool, a standby waits for the node's replacement instead.
+ * Returns whether the other pods still fit beside the standbys while a node is down. The standbys are
+ * cluster-critical, so they would evict those pods. In a two-node pool, a standby waits for a new node instead.
  */
 export function hasRoomForStandbys({poolLoads}: Pick<Plan, "poolLoads">, line: Plan["bill"][number]): boolean {
   const load = poolLoads.find(({lineIds}) => lineIds.includes(line.id));
