@@ -46,7 +46,8 @@ describe.each([
   ["9f73e3994", "0.7.0"],
   ["238a422ed", "0.8.0"],
   ["f39ab0c49", "0.9.0"],
-  ["eae9d47ea", "0.10.0"]
+  ["eae9d47ea", "0.10.0"],
+  ["e9b512160", "0.11.0"]
 ])("commands from the documentation of commit %s", (_, recording) => {
   for (const {command, status, fields, columns} of readRecording(recording))
     test(`keep their exit status, fields and columns: ${command}`, () => {

@@ -1,4 +1,4 @@
-// Checks that nothing that runs moves: plans from release 0.10.0, and new ones after the anchors or places change.
+// Checks that nothing that runs moves: plans from releases 0.10.0 and 0.11.0, and new ones after the anchors or places change.
 
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
@@ -38,6 +38,7 @@ interface Saved {
   readonly regions: readonly Region[];
   readonly link: string;
   readonly file: object;
+  readonly scenario?: object;
   readonly approved?: object;
   readonly approvedRegions?: readonly Region[];
   readonly locked?: object;
@@ -46,8 +47,12 @@ interface Saved {
 
 const TODAY = "2027-01-04";
 const files = {read: (file: string) => readFileSync(`test/fixtures/${file}`, "utf8"), today: TODAY};
-const lines = readFileSync("test/released/saved-0.10.0.jsonl", "utf8").trim().split("\n");
-const plans: Saved[] = lines.map((line) => JSON.parse(line));
+const readPlans = (release: string): Saved[] =>
+  readFileSync(`test/released/saved-${release}.jsonl`, "utf8")
+    .trim()
+    .split("\n")
+    .map((line) => JSON.parse(line));
+const plans = readPlans("0.10.0");
 
 // These anchors turn the world inside out: the slowest route becomes the fastest.
 const {catalog: reversed} = await loadCatalog((file) =>
@@ -106,6 +111,19 @@ describe("a plan from release 0.10.0", () => {
       name: "switzerlandnorth",
       managedFrom: "westeurope"
     });
+  });
+});
+
+describe.each(readPlans("0.11.0"))("a plan from release 0.11.0: $flags", (saved) => {
+  test("keeps its hubs and assignments as a link, a file or a plan's scenario", () => {
+    const stored = [parseScenarioQuery(saved.link, catalog), parse(saved.file), parse(saved.scenario ?? {})];
+    for (const parsed of stored) expect(listRegions(parsed)).toEqual(saved.regions);
+    expect(listRegions(parse(saved.file), "2028-01-04")).toEqual(saved.regions);
+  });
+
+  test("keeps them in an approval", () => {
+    for (const today of [TODAY, "2028-01-04"])
+      expect(listRegions(parse(saved.approved ?? {}), today)).toEqual(saved.approvedRegions);
   });
 });
 

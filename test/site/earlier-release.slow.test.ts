@@ -1,6 +1,7 @@
 /** Tests the links, files and browser storage that an earlier release wrote. */
 
 import {readFileSync} from "node:fs";
+import {inflateRawSync} from "node:zlib";
 import {describe, expect, inject, test} from "vitest";
 import {formatUsd} from "../../src/lib/common/text/format.js";
 import {EARLIER_RELEASE_NOTICE} from "../../src/lib/inputs/scenario/earlier-release.js";
@@ -37,10 +38,14 @@ interface RecordedBrowser {
 
 // In each recording, the user imported a price book, completed every checklist step for 350 clusters, saved 700 clusters
 // for comparison, and shared a memo for 175 clusters.
-const releases = ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0"];
+const releases = ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.11.0"];
 describe.each(releases)("a browser that used release %s", (release) => {
   const {link, storage}: RecordedBrowser = JSON.parse(readFileSync(`test/released/site/${release}.json`, "utf8"));
-  const parameters = new URLSearchParams(link.slice(link.indexOf("?")));
+  // A long link is compressed into the fragment.
+  const [address = "", state] = link.split("#state=");
+  const parameters = new URLSearchParams(
+    state ? inflateRawSync(Buffer.from(state, "base64url")).toString() : address.slice(address.indexOf("?"))
+  );
   const slow = {timeout: 60_000};
 
   function visitWithStorage(path: string) {
@@ -62,8 +67,11 @@ describe.each(releases)("a browser that used release %s", (release) => {
     expect(await page.getByLabel("Rationale").inputValue()).toBe(parameters.get("d.reason"));
     if (parameters.has("d.decision"))
       expect(await page.getByLabel("Decision requested").inputValue()).toBe(parameters.get("d.decision"));
-    expect(await page.getByRole("checkbox", {name: "Retail"}).isChecked()).toBe(true);
-    expect(await page.getByRole("button", {name: "Delete Retail"}).count()).toBe(1);
+    // Later releases keep their options in the link alone.
+    if ("headroom.saved" in storage) {
+      expect(await page.getByRole("checkbox", {name: "Retail"}).isChecked()).toBe(true);
+      expect(await page.getByRole("button", {name: "Delete Retail"}).count()).toBe(1);
+    }
     expect(problems).toEqual([]);
   });
 
