@@ -92,21 +92,15 @@ export const workloads = {
     await ask("tiers", input);
     await ask("zones", withoutFleetSize(input), fleet, "linked-clusters", computeSliderRange(clusters, 1, 50_000));
     await ask("zones", withoutFleetSize(input), fleet, "machines", computeSliderRange(machines, clusters, 2_000_000));
-    await ask("cheaperDesign", input);
+    await ask("options", input, "short");
+    await ask("bestSaving", input);
   }),
 
   Layouts: askAll(async (input, ask) => {
-    for (const name of [
-      "requirements",
-      "layouts",
-      "rankedLayouts",
-      "testedMaximum",
-      "regions",
-      "placements",
-      "wanBreakEven",
-      "budgetClusters"
-    ] as const)
-      await ask(name, input);
+    await ask("requirements", input);
+    for (const depth of ["plan", "required", "short"] as const) await ask("options", input, depth);
+    await ask("costNotes", input);
+    await ask("budgetClusters", input);
   }),
 
   Cost: askAll(async (input, ask) => {

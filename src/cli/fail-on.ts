@@ -69,7 +69,7 @@ export interface Failure {
 }
 
 /**
- * Lists the --fail-on checks that a BOM fails.
+ * Lists the --fail-on checks that a BOM fails. Its requirements must hold in every month, as every report states them.
  *
  * @param enforcesDeadline Whether an approved plan fails at its next order's deadline, and not only once it is outgrown.
  */
@@ -79,12 +79,18 @@ export function checkBom(
   context: CheckContext,
   enforcesDeadline = false
 ): Failure[] {
+  const findMisses = () => findForecastMisses(forecastBom(bomPlan, context.today));
+  return checkMonths({bomPlan, months: listBomLoads(bomPlan), findMisses, enforcesDeadline}, catalog, context);
+}
+
+/** Checks a running cluster like `checkBom()`, but only under today's load, which is all that a health check reports. */
+export function checkToday(bomPlan: BomPlan, catalog: Catalog, context: CheckContext): Failure[] {
   const months = listBomLoads(bomPlan);
   const findMisses = () => [
     ...findRequirementMisses(months, catalog),
     ...(bomPlan.inputs.totalBudget === "none" ? [] : checkTotalBudget(forecastBom(bomPlan, context.today)))
   ];
-  return checkMonths({bomPlan, months, findMisses, enforcesDeadline}, catalog, context);
+  return checkMonths({bomPlan, months, findMisses, enforcesDeadline: false}, catalog, context);
 }
 
 const forecastBom = (bomPlan: BomPlan, today: string): GrowthForecast =>

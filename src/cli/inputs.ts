@@ -24,6 +24,7 @@ import {
   findConflictBetweenScenarioFields,
   resolvePriceBookIds
 } from "../lib/inputs/scenario/scenario.js";
+import {endsSharing} from "../lib/inputs/scenario/shared-failover.js";
 import {implyGrowthMode} from "../lib/inputs/scenario/short-forms.js";
 import {nameOwnBook} from "../lib/inputs/scenario/site-plan.js";
 import {describeUnknownSite} from "../lib/inputs/scenario/site-prices.js";
@@ -163,6 +164,12 @@ export async function createCliInvocation(
       const note = describeScaledMachines(saved, command.input, sized);
       for (const sentence of [note, ...describeOverruledRows(sized, command)]) if (sentence) log(sentence);
       const located = locate(sized);
+      if (!command.input.placement && endsSharing(saved, located)) {
+        log(
+          "The regions or the layout changed, so the hubs no longer share a lost region. Add --placement balanced to keep that."
+        );
+        return {...located, placement: "auto"};
+      }
       return approval?.keepHubs(located, command.input) ?? located;
     },
     async rejectUnknownPrice({prices}: ScenarioInput, bookId?: PriceBookId): Promise<void> {

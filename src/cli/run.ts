@@ -3,6 +3,7 @@
 import {comparePlansOnAllMetrics, type NamedPlanToCompare} from "../lib/analyses/compare/compare.js";
 import {explainDifferences} from "../lib/analyses/compare/reasons/reasons.js";
 import {summarizeLedger} from "../lib/analyses/designs/assessment/ledger-summary.js";
+import {findForecastMisses} from "../lib/analyses/designs/assessment/requirements.js";
 import {explainPlanValueInAnyLayout} from "../lib/analyses/designs/candidates/explain.js";
 import {describeEffect} from "../lib/analyses/explain/effects.js";
 import {explainJsonPath} from "../lib/analyses/explain/json-paths.js";
@@ -16,6 +17,7 @@ import {simulateCostPercentiles, simulatePlanRisk} from "../lib/analyses/risk/ri
 import {computeOutcomeSensitivity, planAtParameterExtremes} from "../lib/analyses/risk/sensitivity.js";
 import {findTestedMachinesEffect} from "../lib/analyses/risk/tested-machines.js";
 import {formatPlanLink, recordResult} from "../lib/analyses/saved/record.js";
+import {convertDollarAmountsInText, getDisplayCurrency} from "../lib/common/text/currency.js";
 import {joinParagraphs} from "../lib/common/text/format.js";
 import {wrapText} from "../lib/common/text/terminal.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
@@ -28,6 +30,7 @@ import {plan} from "../lib/model/plan/plan.js";
 import {formatBomWithPurchases} from "../lib/outputs/bom.js";
 import {formatPlanComparisonCsv, formatPlanDiffPullRequestComment} from "../lib/outputs/compare.js";
 import {formatPlanComparisonReport} from "../lib/outputs/compare-text.js";
+import {formatMissedRequirements} from "../lib/outputs/designs.js";
 import {formatExplanationJson, formatExplanationTree} from "../lib/outputs/explanation.js";
 import {formatPurchaseOrderCsv} from "../lib/outputs/order.js";
 import {formatPlanReport} from "../lib/outputs/plan-text.js";
@@ -209,9 +212,20 @@ async function runCompare(call: CliInvocation, parsed: ParsedCommand): Promise<P
   const failures = checkBom((plans.at(-1) as NamedPlanToCompare).bomPlan, catalog, call, true);
   const {opening, over} = reachVerdict(failures, lastCall, () => last);
   const hasFailed = over !== "";
-  if (command.format === "table") return {output: `${opening}${formatPlanComparisonReport(plans, hasFailed)}\n`, over};
-  if (command.format === "markdown")
-    return {output: formatPlanDiffPullRequestComment(plans, catalog, {opening, hasFailed}, nameBaseline(parsed)), over};
+  const missed = command.failOn?.requirements ? [] : findForecastMisses(last);
+  const currency = getDisplayCurrency(last.plan.scenario);
+  if (command.format === "table") {
+    const report = joinParagraphs(
+      formatMissedRequirements(missed, currency),
+      formatPlanComparisonReport(plans, hasFailed)
+    );
+    return {output: `${opening}${report}\n`, over};
+  }
+  if (command.format === "markdown") {
+    const misses = missed.map(({message}) => convertDollarAmountsInText(message, currency));
+    const check = {opening, hasFailed, misses};
+    return {output: formatPlanDiffPullRequestComment(plans, catalog, check, nameBaseline(parsed)), over};
+  }
   if (command.format === "csv") return {output: `${formatPlanComparisonCsv(plans).trimEnd()}\n`, over};
 
   const reasons = explainDifferences(plans);

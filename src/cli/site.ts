@@ -1,7 +1,7 @@
 // Implements `headroom site` and `headroom serve`, which make the built site open on a team's plan, or save
 // its Overview as one web page.
 
-import {stateTopRisks} from "../lib/analyses/decision/caveats.js";
+import {stateBiggestRisk} from "../lib/analyses/decision/caveats.js";
 import {forecastGrowth} from "../lib/analyses/growth/forecast.js";
 import {buildOverviewPageGrowthForecast} from "../lib/analyses/queries/overview.js";
 import {recordResult} from "../lib/analyses/saved/record.js";
@@ -48,7 +48,7 @@ async function writeWebPage(call: CliInvocation): Promise<PartialCommandResult> 
   const bomPlan = planBom(input, catalog);
   const growth = forecastGrowth(input, catalog, today);
   const forecast = buildOverviewPageGrowthForecast(growth);
-  const [risk] = stateTopRisks(growth, 1);
+  const risk = stateBiggestRisk(growth);
 
   const result = recordResult(bomPlan, forecast.money?.tco);
   const dated = withExplicitStartDate(input, catalog, today);

@@ -27,7 +27,7 @@ import {formatClusterReview} from "../operations/review-report.js";
 import {formatFlagAsTyped} from "./arguments.js";
 import {formatJsonOutput, type PartialCommandResult} from "./environment.js";
 import {getExitCode} from "./exit-codes.js";
-import {checkBom} from "./fail-on.js";
+import {checkToday} from "./fail-on.js";
 import {printUnusedPrices} from "./ignored-inputs.js";
 import {buildScenarioFromFlagsAndFiles, readScenarioFromFile} from "./inputs.js";
 import type {CliInvocation} from "./invocation.js";
@@ -135,7 +135,7 @@ export async function runVerifyCommand(call: CliInvocation): Promise<PartialComm
 
   // --fail-on uses the measured utilization of a limit if there is one, and otherwise the modeled utilization.
   const modeledLimits = planned.limits.filter(({id}) => limits.every((limit) => limit.id !== id));
-  const failures = checkBom(withoutOrder({...planned, limits: [...limits, ...modeledLimits]}), catalog, call);
+  const failures = checkToday(withoutOrder({...planned, limits: [...limits, ...modeledLimits]}), catalog, call);
   const {opening, over} = reachVerdict(failures, call);
   return {output: formatOutput(opening), over};
 }

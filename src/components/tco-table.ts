@@ -14,6 +14,8 @@ export interface TcoTableRow {
   readonly cells: readonly ElementChild[];
   /** The button that applies the option. */
   readonly action: ElementChild;
+  /** A sentence that spans the columns below the row. */
+  readonly note?: ElementChild;
 }
 
 export interface TcoTable {
@@ -33,15 +35,17 @@ export function renderTcoTable({name, className, headings, kinds = [], rows, bar
   const head = [...headings, el("span", "visually-hidden", "Selection")].map((text, index) =>
     el("th", {scope: "col", "data-kind": kinds[index - 1]}, text)
   );
-  const body = rows.map(({id, isCurrent, label, cells, action}) =>
+  const body = rows.map(({id, isCurrent, label, cells, action, note}) => [
     el(
       "tr",
       {class: isCurrent && "chosen", "data-option": id},
       el("th", {scope: "row"}, el("div", "", label)),
       cells.map((cell, index) => el("td", {"data-label": headings[index + 1], "data-kind": kinds[index]}, cell)),
       el("td", "", isCurrent ? el("span", "tag", "This plan") : action)
-    )
-  );
+    ),
+    note &&
+      el("tr", {class: isCurrent ? "row-note of-chosen" : "row-note"}, el("td", {colspan: String(head.length)}, note))
+  ]);
   const table = el("table", "", el("thead", "", el("tr", "", head)), el("tbody", "", body));
 
   const legend = costParts

@@ -12,7 +12,7 @@ import {addMonths} from "../../src/lib/model/base/forecast-dates.js";
 import {withExplicitStartDate} from "../../src/lib/model/fleet/projection.js";
 import {getCatalog} from "../sizing-properties/fleets.js";
 import {logUniformReal} from "../support/distributions.js";
-import {insurer} from "../support/fleet-tables.js";
+import {insurer, mutual} from "../support/fleet-tables.js";
 import {manufacturer} from "../support/geography.js";
 import {scenario} from "../support/scenarios.js";
 
@@ -267,6 +267,7 @@ export const referenceCases = {
   retailer: () => createCase({...onNewServers, clusters: 2_500, machines: 7_500, provider: "vsphere"}, REVIEW_DATE),
   telco: () => createCase(referenceTelco, REVIEW_DATE),
   insurer: () => createCase(insurer, REVIEW_DATE),
+  mutual: () => createCase(mutual, REVIEW_DATE),
   manufacturer: () => createCase(manufacturer, REVIEW_DATE),
   cloud: () =>
     createCase(

@@ -72,7 +72,7 @@ test("the RTO is judged on the first order's hardware, as the layout table's fai
   const regions = ["Frankfurt", "Dublin"].map((name) => ({name, share: 0.5}));
   const fleet = {clusters: 140, machines: 3_100, regions, provider: "vsphere", hosts: "new", horizon: 12} as const;
   const plan = openPlan({...fleet, sizedFor: "first-order", rtoMinutes: 60}, "2026-12-31");
-  const regional = (await plan.ask("rankedLayouts")).rows.find(({name}) => name === "Regional with failover");
+  const regional = (await plan.ask("options", "short")).rows.find(({name}) => name === "Regional with failover");
   expect([regional?.clusterFailure.isCovered, regional?.meetsRequirements]).toEqual([true, true]);
 });
 
@@ -167,7 +167,7 @@ describe("a hosting provider's control planes on Hetzner", () => {
   const plan = openPlan({...fleet, currency: {EUR: 0.92}}, TODAY);
 
   test("cost no more than the plain plan once an unmet requirement is dropped", async () => {
-    const {advice} = await plan.change({survive: "management-cluster"}).ask("rankedLayouts");
+    const {advice} = await plan.change({survive: "management-cluster"}).ask("options", "short");
     expect(advice?.relaxations.map(({tco}) => tco)).toEqual([plan.forecast().money?.tco]);
   });
 

@@ -7,6 +7,7 @@ import {countPrerequisite, listPrerequisites} from "../../src/lib/analyses/bom/p
 import {listStorageRows} from "../../src/lib/analyses/bom/storage.js";
 import {buildCashTable} from "../../src/lib/analyses/compare/cash-table.js";
 import {buildDecisionMemo} from "../../src/lib/analyses/compare/memo.js";
+import {findRemedy} from "../../src/lib/analyses/designs/options/rows.js";
 import {buildOverviewPageGrowthForecast} from "../../src/lib/analyses/queries/overview.js";
 import {getDisplayCurrency, USD} from "../../src/lib/common/text/currency.js";
 import {renderLayoutsSvg} from "../../src/lib/outputs/layouts-svg.js";
@@ -37,8 +38,14 @@ function writeMemo(plans: readonly OpenPlan[], selected = 0) {
 const toPlainText = (markup: string) => markup.replace(/<[^>]*>/g, " ").replace(/\s+/g, " ");
 
 async function drawSlide(plan: OpenPlan): Promise<string> {
-  const [layouts, caveats] = [await plan.ask("layouts"), await plan.ask("caveats")];
+  const [layouts, caveats] = [await plan.ask("options", "short"), await plan.ask("caveats")];
   return toPlainText(renderLayoutsSvg(layouts, getDisplayCurrency(plan.scenario), caveats));
+}
+
+/** Returns the remedy that the Overview shows beside its headline risk. */
+async function findHeadlineRemedy(plan: OpenPlan) {
+  const risk = await plan.ask("headlineRisk");
+  return risk && (risk.remedy ?? findRemedy(risk.id, (await plan.ask("options", "short")).rows, plan.catalog));
 }
 
 describe.each([
@@ -51,7 +58,7 @@ describe.each([
   test("leads the Overview and its list of risks, with a remedy", async () => {
     const headline = await plan.ask("headlineRisk");
     expect(headline?.text).toContain(title);
-    expect(headline?.remedy?.addedUsd).toBeGreaterThan(0);
+    expect((await findHeadlineRemedy(plan))?.addedUsd).toBeGreaterThan(0);
     expect((await plan.ask("details")).risks[0]?.text).toBe(headline?.text);
   });
 
@@ -74,13 +81,21 @@ describe.each([
   });
 });
 
-test.each(["example", "bank", "retailer", "cloud", "startup"] as const)("the %s has no headline risk", async (name) => {
-  expect(await open(referenceCases[name]).ask("headlineRisk")).toBeNull();
-});
+test.each(["example", "bank", "retailer", "mutual", "cloud", "startup"] as const)(
+  "the %s has no biggest risk",
+  async (name) => {
+    const plan = open(referenceCases[name]);
+    expect(await plan.ask("headlineRisk")).toBeNull();
+    expect((await plan.ask("caveats")).risk).toBeUndefined();
+    expect(writeMemo([plan]).warnings).toEqual([]);
+    expect((await plan.run("plan --format table")).output).not.toContain("Biggest risk");
+  }
+);
 
 test("a chosen layout that the fleet outgrows is a headline risk", async () => {
   const plan = openPlan({clusters: 600, machines: 15_000, growthPercent: 40, layout: "single"}, "2026-12-30");
-  expect(await plan.ask("headlineRisk")).toMatchObject({id: "outgrown", remedy: {changes: {layout: "auto"}}});
+  expect(await plan.ask("headlineRisk")).toMatchObject({id: "outgrown"});
+  expect(await findHeadlineRemedy(plan)).toMatchObject({changes: {layout: "auto"}});
 });
 
 test("hosts whose other load stays within the margin through the horizon are no risk", async () => {
@@ -90,10 +105,10 @@ test("hosts whose other load stays within the margin through the horizon are no 
 describe("the telco's slide", () => {
   const telco = open(referenceCases.telco);
 
-  test("says what a region takes with it, and what Hierarchical adds", async () => {
+  test("says what a region takes with it, and names no layout that it does not show", async () => {
     const slide = await drawSlide(telco);
     expect(slide).toContain("Losing Madrid loses the metrics history in every layout.");
-    expect(slide).toContain("Hierarchical adds a fleet controller");
+    expect(slide).not.toContain("Hierarchical");
   });
 
   test("says that it is without licenses until the last one is priced", async () => {

@@ -76,7 +76,7 @@ test("the closest limit gets closer as the fleet grows", () => {
 test("the Fleet controller switch and the Hierarchical layout have one price on managed control planes", async () => {
   const saas = openPlan(saasPlan, today);
   const fleet = (await saas.ask("tiers")).find(({id}) => id === "fleet");
-  const {rows} = await saas.ask("rankedLayouts");
+  const {rows} = await saas.ask("options", "all");
   expect(rows.find(({offer}) => offer.changes.layout === "hierarchical")?.offer.addedUsd).toBe(fleet?.addedUsd);
   expect(fleet?.addedUsd).toBeGreaterThan(0);
 });

@@ -95,7 +95,7 @@ describe("a plan with three named hubs", () => {
   });
 
   test("shows the Overview and the memo that two of them are enough", async () => {
-    const {rows} = await plan.ask("rankedLayouts");
+    const {rows} = await plan.ask("options", "short");
     const cheapest = rows.filter(({isLowestCost}) => isLowestCost);
     expect(cheapest.map(({hubs}) => hubs)).toEqual([["Frankfurt", "Chicago"]]);
     expect(cheapest.flatMap((row) => listLabels(row, rows))).toContain("Cheapest that qualifies");

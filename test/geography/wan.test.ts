@@ -3,6 +3,9 @@
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
 import {createFleet} from "../../src/lib/analyses/designs/candidates/settings.js";
+import {listOptions} from "../../src/lib/analyses/designs/options/list.js";
+import type {Option} from "../../src/lib/analyses/designs/options/rows.js";
+import {runSteps} from "../../src/lib/analyses/designs/steps.js";
 import {describeWanBreakEven, findWanBreakEven} from "../../src/lib/analyses/designs/wan-break-even.js";
 import {forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
@@ -38,18 +41,23 @@ describe("the WAN price", () => {
 });
 
 describe("the break-even price", () => {
+  const withRows = (input: ScenarioInput) => {
+    const fleet = toFleet(input);
+    return [runSteps(listOptions(fleet)).rows, fleet] as const;
+  };
+
   test.each([two, eightRegions])("is where the two layouts change places when it is entered (%#)", (input) => {
-    const {cheaper, other, usd} = findWanBreakEven(toFleet(input)) ?? expect.fail("There is no break-even price.");
-    const getTco = (changes: ScenarioInput, wanPrice: number) =>
+    const {cheaper, other, usd} = findWanBreakEven(...withRows(input)) ?? expect.fail("There is no break-even price.");
+    const getTco = ({changes}: Option, wanPrice: number) =>
       forecastGrowth({...input, ...changes, wanPrice}, onprem, today).money?.tco ?? Number.NaN;
     expect(getTco(cheaper, 0.95 * usd)).toBeLessThan(getTco(other, 0.95 * usd));
     expect(getTco(cheaper, 1.05 * usd)).toBeGreaterThan(getTco(other, 1.05 * usd));
   });
 
   test("is stated only while the WAN has no price", () => {
-    expect(describeWanBreakEven(toFleet(two))).toMatch(
+    expect(describeWanBreakEven(...withRows(two))).toMatch(
       /^This plan costs less than Regional while the WAN costs under \$/
     );
-    expect(describeWanBreakEven(toFleet({...two, wanPrice: 5}))).toBe("");
+    expect(describeWanBreakEven(...withRows({...two, wanPrice: 5}))).toBe("");
   });
 });

@@ -29,7 +29,7 @@ describe("the Layouts page", () => {
   test("follows the slider without a worker, and dims the TCO until it is current", async () => {
     const {page} = await visit(`pages/layouts?${twoRegions}`);
     await waitForCurrentResults(page);
-    const row = page.locator("[data-option=failover]");
+    const row = page.locator("[data-option=region-local]");
     const readMap = () => page.locator(".map-canvas").textContent();
     expect(await readMap()).toContain("manages 140");
 
@@ -45,15 +45,15 @@ describe("the Layouts page", () => {
     );
     await waitForCurrentResults(page);
     const cells = page.locator(".layouts [data-label$=TCO] b");
-    const twoHubs = await page.locator(".layouts tr", {hasText: "2 hubs"}).locator("[data-label$=TCO] b").textContent();
-    expect(await cells.count()).toBeGreaterThan(3);
-
-    const csv = await downloadText(page, "Export layouts (CSV)");
     const svg = await downloadText(page, "Download SVG");
-    for (const tco of await cells.allTextContents()) {
-      expect(csv).toContain(`,${tco.replace(/\D/g, "")},`);
-      expect(svg).toContain(`>${tco}<`);
-    }
+    for (const tco of await cells.allTextContents()) expect(svg).toContain(`>${tco}<`);
+
+    await page.getByRole("button", {name: "All layouts"}).click();
+    const row = page.locator(".layouts tr", {has: page.getByText("2 hubs", {exact: true})});
+    const twoHubs = await row.locator("[data-label$=TCO] b").textContent();
+    expect(await cells.count()).toBeGreaterThan(3);
+    const csv = await downloadText(page, "Export layouts (CSV)");
+    for (const tco of await cells.allTextContents()) expect(csv).toContain(`,${tco.replace(/\D/g, "")},`);
 
     await page.getByRole("button", {name: "Use 2 hubs:"}).click();
     await expect.poll(() => readHeadline(page)).toContain("2 management clusters in 2 regions");
@@ -73,7 +73,7 @@ describe("the Layouts page", () => {
     await expect.poll(() => readHeadline(page)).toMatch(/This plan has 2 management clusters/);
 
     await openPage("Decision memo");
-    await page.locator(".layouts .chosen[data-option=spread]").waitFor({timeout: 60_000});
+    await page.locator(".layouts .chosen[data-option=none-local]").waitFor({timeout: 60_000});
     await page.getByRole("textbox", {name: "Rationale"}).fill("Smaller blast radius");
     await page.keyboard.press("Tab");
 

@@ -98,15 +98,15 @@ describe("the layouts", () => {
     await waitUntilStable(page);
     expect(await page.locator("#excluded").textContent()).toContain("$13,140/month");
     const readTco = (id: string) => page.locator(`.layouts [data-option=${id}] [data-label$=TCO] b`).textContent();
-    const readTcos = () => Promise.all(["central", "spread", "failover"].map(readTco));
+    const readTcos = () => Promise.all(["none-near", "none-local", "region-near"].map(readTco));
     const tcos = await readTcos();
-    const added = await page.locator("[data-option=failover] [data-label$=TCO] small").textContent();
-    expect(await page.locator(".memo-summary").textContent()).toContain(`${added} in 3-year TCO`);
+    const added = await page.locator("[data-option=region-near] [data-label$=TCO] small").textContent();
+    expect(await page.locator("#risks").textContent()).toContain(`${added} in 3-year TCO`);
     for (const file of ["Memo (CSV)", "Detailed comparison (CSV)"])
-      expect(await downloadText(page, file)).toContain("Regional with failover");
+      expect(await downloadText(page, file)).toContain("2 hubs with failover");
 
     await page.getByRole("button", {name: "Add failover"}).click();
-    await page.locator(".chosen[data-option=failover]").waitFor(slow);
+    await page.locator(".chosen[data-option=region-near]").waitFor(slow);
     await waitUntilStable(page);
     await page.reload();
     await waitUntilStable(page);

@@ -5,7 +5,6 @@ import {describe, expect, test} from "vitest";
 import {searchDesigns} from "../../src/lib/analyses/designs/search.js";
 import {forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
-import {openPlan} from "../answers/user.js";
 import {getCatalog} from "./fleets.js";
 
 const TODAY = "2026-12-30";
@@ -122,12 +121,11 @@ test.each<[string, ScenarioInput]>([
   ["uneven regions", {...inRegions(5, 3, 2), ...ofSize(1_100), provider: "vsphere"}],
   ["new servers", {...inRegions(1, 1, 1), ...ofSize(1_100), hosts: "new"}],
   ["AWS", {...inRegions(1, 1, 1), ...ofSize(1_300), provider: "aws"}]
-])("with region failover, the plan for %s or its offer is within 5 percent of the best design", async (_, fleet) => {
+])("with region failover, the recommendation for %s is within 5 percent of the best design", (_, fleet) => {
   const input: ScenarioInput = {...fleet, survive: "region"};
   const {designs} = searchDesigns(input, getCatalog(input), TODAY);
   const [automatic, best] = [designs.find(({isCurrent}) => isCurrent), designs.find(({isLowestCost}) => isLowestCost)];
 
   expect(automatic?.meetsRequirements).toBe(true);
-  const offer = await openPlan(input, TODAY).ask("cheaperDesign");
-  expect((offer?.design ?? automatic)?.tco).toBeLessThanOrEqual(1.05 * Number(best?.tco));
+  expect(designs.find(({isRecommended}) => isRecommended)?.tco).toBeLessThanOrEqual(1.05 * Number(best?.tco));
 });

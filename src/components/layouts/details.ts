@@ -1,5 +1,5 @@
 import {buildLayoutCostTable, roundLayoutCostColumn} from "../../lib/analyses/designs/candidates/describe.js";
-import type {LayoutComparison} from "../../lib/analyses/designs/comparison.js";
+import type {OptionList} from "../../lib/analyses/designs/options/rows.js";
 import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {upperFirst} from "../../lib/common/text/format.js";
 import {formatTruncatedList} from "../../lib/common/text/message-template.js";
@@ -12,17 +12,16 @@ import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live
 import {renderExplainableNumber, renderTable} from "../table.js";
 import {getLiveFleet} from "./live-fleet.js";
 
-/** Renders the amortized monthly cost items that differ between the named layouts, each with its formula. */
-export function renderLayoutCostDifferenceTable(result: BackgroundCalculationResult<LayoutComparison>): HTMLElement {
+/** Renders the amortized monthly cost items that differ between the options, each with its formula. */
+export function renderLayoutCostDifferenceTable(result: BackgroundCalculationResult<OptionList>): HTMLElement {
   const {input, catalog, currency, value} = result;
   const shown = value.rows.filter(hasPrice);
   const options = shown.map((row) => {
     const bomPlan = getLiveFleet(result).planBom(row.changes);
-    const isUnique = shown.every((other) => other === row || other.name !== row.name);
     return {
       id: bomPlan.ordered.management.layout,
       key: row.id,
-      name: isUnique ? row.name : `${row.name} (row ${value.rows.indexOf(row) + 1})`,
+      name: row.name,
       bomPlan,
       plan: bomPlan.ordered
     };

@@ -1,6 +1,7 @@
 // Renders the heading and the lead paragraph of the Layouts page, and the recommendation that the memo repeats.
 
 import {describePlacement} from "../../lib/analyses/designs/headline.js";
+import type {CostNotes} from "../../lib/analyses/queries/designs.js";
 import {convertDollarAmountsInText, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {describeInfeasibility, describeManagementClusters} from "../../lib/notices/headline.js";
@@ -9,20 +10,20 @@ import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {isCurrentScenario} from "../page-scenario.js";
 import {renderSizedFor} from "../sized-for.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
-import type {ComparisonResult} from "./table.js";
+import type {OptionsResult} from "./table.js";
 
-/** Renders what the search says about the plan on screen, or until then who manages its fleet. */
-export function renderLayoutsHeading(live: PlanRenderContext, ranked: ComparisonResult): HTMLElement | string {
-  if (!ranked) return describePlacement(live.bomPlan, live.catalog);
-  const text = convertDollarAmountsInText(ranked.value.headline, ranked.currency);
-  return dimElementWhenStale(el("span", "", text), ranked.input === live.input);
+/** Renders what the list says about the plan on screen, or until then who manages its fleet. */
+export function renderLayoutsHeading(live: PlanRenderContext, options: OptionsResult): HTMLElement | string {
+  if (!options) return describePlacement(live.bomPlan, live.catalog);
+  const text = convertDollarAmountsInText(options.value.headline, options.currency);
+  return dimElementWhenStale(el("span", "", text), options.input === live.input);
 }
 
 /** Renders the plan's management clusters, a what-if's price, the recommendation and any benchmark behind the costs. */
 export function renderLayoutsLeadParagraph(
   live: PlanRenderContext,
-  {ranked, named, baseline}: Record<"ranked" | "named" | "baseline", ComparisonResult>,
-  cause: BackgroundCalculationResult<string> | undefined
+  {options, baseline}: Record<"options" | "baseline", OptionsResult>,
+  notes: BackgroundCalculationResult<CostNotes> | undefined
 ): HTMLElement {
   const {plan, catalog} = live;
   const problem = describeInfeasibility(plan, catalog);
@@ -32,27 +33,27 @@ export function renderLayoutsLeadParagraph(
     problem && el("span", "warning", `${problem} `),
     renderSizedFor(live),
     `This plan has ${describeManagementClusters(plan, catalog)}. `,
-    renderPrice(live, named, baseline),
-    renderRecommendation(ranked),
-    cause?.value && dimElementWhenStale(el("span", "cost-cause", cause.value), cause.input === live.input)
+    renderPrice(live, options, baseline),
+    renderRecommendation(options),
+    notes?.value.cause && dimElementWhenStale(el("span", "cost-cause", notes.value.cause), notes.input === live.input)
   );
 }
 
 /** States what a what-if does to the TCO. Returns "" for the baseline itself. */
-function renderPrice(live: PlanRenderContext, named: ComparisonResult, baseline: ComparisonResult): ElementChild {
-  const [after, before] = [named, baseline].map((result) => result?.value.rows.find(({isCurrent}) => isCurrent));
-  const isComparable = named?.input !== baseline?.input && named?.value.months === baseline?.value.months;
-  if (!named || !after || !before || !isComparable || !hasPrice(after) || !hasPrice(before)) return "";
+function renderPrice(live: PlanRenderContext, options: OptionsResult, baseline: OptionsResult): ElementChild {
+  const [after, before] = [options, baseline].map((result) => result?.value.rows.find(({isCurrent}) => isCurrent));
+  const isComparable = options?.input !== baseline?.input && options?.value.months === baseline?.value.months;
+  if (!options || !after || !before || !isComparable || !hasPrice(after) || !hasPrice(before)) return "";
 
   const {tco} = after.offer.design;
   const change = formatTcoChange(tco, before.offer.design.tco, live.currency);
-  const text = `${formatTcoLabel(named.value.months)} ${formatUsdInCurrency(tco, live.currency)}`;
+  const text = `${formatTcoLabel(options.value.months)} ${formatUsdInCurrency(tco, live.currency)}`;
   const price = el("b", "what-if-price", `${text}, ${change ? `${change} from` : "the same as"} the baseline. `);
-  return dimElementWhenStale(price, named.input === live.input);
+  return dimElementWhenStale(price, options.input === live.input);
 }
 
 /** Names the recommended layout with its price. Returns "" if that is the plan on screen. */
-export function renderRecommendation(ranked: ComparisonResult): HTMLElement | string {
-  const text = ranked?.value.advice?.recommendation;
-  return text ? dimElementWhenStale(el("span", "recommendation", text), isCurrentScenario(ranked.input)) : "";
+export function renderRecommendation(options: OptionsResult): HTMLElement | string {
+  const text = options?.value.advice?.recommendation;
+  return text ? dimElementWhenStale(el("span", "recommendation", text), isCurrentScenario(options.input)) : "";
 }

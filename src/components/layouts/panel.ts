@@ -1,25 +1,25 @@
 // Builds the Layouts page's table, with its disclosure of further rows and columns and the notes below it.
 
-import {addLayouts, type PricedLayout, selectMainRows} from "../../lib/analyses/designs/rows.js";
+import type {CostNotes} from "../../lib/analyses/queries/designs.js";
 import {isMappable} from "../../lib/model/base/round-trips.js";
 import {createButton, dimElementWhenStale, el, setText, type UpdatablePageSection} from "../dom.js";
-import {openFieldEditor} from "../page-scenario.js";
+import {reportLoadFailure} from "../load-failure.js";
+import {isCurrentScenario, openFieldEditor} from "../page-scenario.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
-import {type ComparisonResult, renderLayoutNotes, renderLayoutTable} from "./table.js";
+import {askForOptions} from "../workers/ask.js";
+import {type OptionsResult, renderLayoutNotes, renderLayoutTable, reserveRows} from "./table.js";
 
 interface PanelState {
   readonly live: PlanRenderContext;
-  readonly comparison: ComparisonResult;
-  /** Further rows: one for each number of hubs, and the offers of another placement. */
-  readonly further: readonly (BackgroundCalculationResult<readonly PricedLayout[]> | undefined)[];
-  readonly wan: BackgroundCalculationResult<string> | undefined;
+  readonly options: OptionsResult;
+  readonly costNotes: BackgroundCalculationResult<CostNotes> | undefined;
 }
 
 export function createLayoutPanel(): UpdatablePageSection<PanelState> {
   let state: PanelState;
   let isExpanded = false;
-  /** The last table that had all of its rows. It stays until the next one has, so that rows do not come and go. */
-  let complete: ComparisonResult;
+  /** The latest list with all layouts. It stays until the next one has arrived, so that rows do not come and go. */
+  let all: OptionsResult;
 
   const body = el("div", "");
   const notes = el("div", "");
@@ -27,47 +27,53 @@ export function createLayoutPanel(): UpdatablePageSection<PanelState> {
     "",
     () => {
       isExpanded = !isExpanded;
+      all = undefined;
       show(state);
     },
     "text-link"
   );
   const element = el("div", "layout-panel", body, el("div", "layout-notes", toggle, notes));
 
+  async function loadAll(short: NonNullable<OptionsResult>): Promise<void> {
+    const value = await askForOptions(short.input, "all");
+    if (all?.input === short.input || state.options !== short) return;
+    all = {...short, value};
+    show(state);
+  }
+
   function show(next: PanelState): void {
     state = next;
-    const {live, comparison, further, wan} = state;
+    const {live, options, costNotes} = state;
     const {scenario} = live.plan;
     const hasMap = isMappable(scenario, live.catalog);
-    const hasRegions = scenario.regions.length > 1;
 
-    const arrived = further.flatMap((result) => (result && result.input === comparison?.input ? [result.value] : []));
-    const joined = comparison && {...comparison, value: addLayouts(comparison.value, arrived.flat())};
-    const isComplete = arrived.length === further.length && Boolean(comparison?.value.advice);
-    if (isComplete || !comparison) complete = joined;
-    const all = hasRegions ? (complete ?? joined) : joined;
-    const main = all && {...all, value: {...all.value, rows: selectMainRows(all.value.rows)}};
+    if (!options) all = undefined;
+    const isLoading = isExpanded && all?.input !== live.input;
+    if (isLoading && options?.value.advice && isCurrentScenario(options.input))
+      loadAll(options).catch((error: unknown) => {
+        if (!reportLoadFailure(error)) throw error;
+      });
 
     const isCompact = hasMap && !isExpanded;
     element.dataset.map = hasMap ? (isExpanded ? "narrow" : "wide") : "none";
-    toggle.hidden = !hasMap && main?.value.rows.length === all?.value.rows.length;
+    reserveRows(element, live);
     toggle.ariaExpanded = String(isExpanded);
-    setText(toggle, isExpanded ? "Main layouts" : hasMap ? "All layouts and columns" : "All layouts");
+    setText(toggle, isExpanded ? "Main layouts" : "All layouts");
 
-    body.replaceChildren(renderLayoutTable(live, isExpanded ? all : main, {isCompact, isMain: hasRegions}));
-    const isPending = !isComplete || comparison?.input !== live.input;
+    const shown = (isExpanded && all) || options;
+    body.replaceChildren(renderLayoutTable(live, shown, {isCompact, isMain: scenario.regions.length > 1}));
     notes.replaceChildren(
-      dimElementWhenStale(el("p", "footnote", renderWanNote(wan)), !isPending && wan?.input === live.input),
-      hasMap ? "" : renderLocationLink(hasRegions),
-      isCompact ? "" : renderLayoutNotes(live, all, true)
+      isLoading && !all ? dimElementWhenStale(el("p", "footnote", "Pricing the other layouts…"), false) : "",
+      dimElementWhenStale(el("p", "footnote", renderWanNote(costNotes?.value.wan)), costNotes?.input === live.input),
+      hasMap ? "" : renderLocationLink(scenario.regions.length > 1),
+      isCompact ? "" : renderLayoutNotes(live, shown)
     );
   }
   return {element, show};
 }
 
-function renderWanNote(wan: PanelState["wan"]): (HTMLElement | string)[] {
-  return wan?.value
-    ? [`${wan.value} `, createButton("Set WAN price", () => openFieldEditor("wanPrice"), "text-link")]
-    : [];
+function renderWanNote(text = ""): (HTMLElement | string)[] {
+  return text ? [`${text} `, createButton("Set WAN price", () => openFieldEditor("wanPrice"), "text-link")] : [];
 }
 
 function renderLocationLink(hasRegions: boolean): HTMLElement {

@@ -1,8 +1,8 @@
 // Keeps the map up to date with the sliders, the selected region and the previewed layout. The page's cell draws it.
 
 import {least} from "d3-array";
-import type {Layout} from "../../lib/analyses/designs/candidates/named.js";
 import {describePlacement} from "../../lib/analyses/designs/headline.js";
+import type {Option} from "../../lib/analyses/designs/options/rows.js";
 import {buildScene, type Scene} from "../../lib/analyses/failure/scene.js";
 import {formatMs} from "../../lib/analyses/regions/round-trips.js";
 import {formatTruncatedList} from "../../lib/common/text/message-template.js";
@@ -33,7 +33,7 @@ export async function showMap(figure: HTMLElement, draw: DrawMap): Promise<void>
   announceDrawing(draw);
   const store = await getScenarioStore();
   let selection: Selection = {name: "", showsFailure: false};
-  let previewed: Layout | undefined;
+  let previewed: Option | undefined;
   let layers: MapLayers | undefined;
   let drawnKey = "";
   let frame = 0;

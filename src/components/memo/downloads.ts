@@ -20,7 +20,8 @@ export function createMemoDownloadButtons(
   decision: DecisionInput
 ): HTMLElement {
   const {catalog, input} = forecast;
-  const loadLayouts = async () => (showsLayouts ? ask("rankedLayouts", input, {channel: "export"}) : undefined);
+  const loadLayouts = async () =>
+    showsLayouts ? ask("options", input, {args: ["short"], channel: "export"}) : undefined;
   const listExcludedCosts = async () => {
     const licenseRisk = await describeLicenseRisk((await getScenarioStore()).catalog, input, "export");
     return licenseRisk ? [...memo.excludedCosts, licenseRisk] : memo.excludedCosts;

@@ -3,7 +3,7 @@
 import {MAX_OPTIONS} from "../../lib/analyses/compare/comparison.js";
 import {type AnalyzedCandidatePlan, buildDecisionMemo, type DecisionMemo} from "../../lib/analyses/compare/memo.js";
 import type {SavedOption} from "../../lib/analyses/compare/workbook.js";
-import type {LayoutComparison} from "../../lib/analyses/designs/comparison.js";
+import type {OptionList} from "../../lib/analyses/designs/options/rows.js";
 import {buildOverviewPageGrowthForecast, type OverviewPageGrowthForecast} from "../../lib/analyses/queries/overview.js";
 import {recordResult} from "../../lib/analyses/saved/record.js";
 import {formatCount, formatNumber} from "../../lib/common/text/format.js";
@@ -14,7 +14,7 @@ import {createGeneratorFromScenarioStore} from "../page-scenario.js";
 import {type BackgroundCalculationResult, loadPricesAndComputePlan, onOtherPlan} from "../state/live-plan.js";
 import {withResult} from "../state/results.js";
 import type {ScenarioStore} from "../state/store.js";
-import {ask} from "../workers/ask.js";
+import {askForOptions} from "../workers/ask.js";
 import type {ListedOption} from "./compared-plans.js";
 import {planOptions} from "./compared-plans.js";
 import {setShowsDesignOptions, showsDesignOptions} from "./design-options.js";
@@ -30,7 +30,7 @@ export interface DecisionMemoState {
   readonly listed: readonly ListedOption[];
   /** Whether the options are the rows of the layout table, instead of the user's own scenarios. */
   readonly showsLayouts: boolean;
-  /** Whether the price of failover is still being calculated. */
+  /** Whether the list of options, which prices failover and the remedies, is still being calculated. */
   readonly isPreview: boolean;
 }
 
@@ -49,14 +49,14 @@ export function observeDecisionMemo(): AsyncGenerator<DecisionMemoState | undefi
       await afterNextPaint();
       if (run !== latestRun) return;
       try {
-        // The rest of the memo need not wait for the price of failover.
+        // The rest of the memo need not wait for the list of options.
         if (!shown) {
           const preview = await buildState(store);
           if (run !== latestRun) return;
           notify(preview);
         }
 
-        const state = await buildState(store, ask("layouts", store.value));
+        const state = await buildState(store, askForOptions(store.value));
         if (run !== latestRun) return;
 
         shown = state.forecast.input;
@@ -111,10 +111,7 @@ function afterNextPaint(): Promise<void> {
   return new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 }
 
-async function buildState(
-  store: ScenarioStore,
-  pendingLayouts?: Promise<LayoutComparison>
-): Promise<DecisionMemoState> {
+async function buildState(store: ScenarioStore, pendingLayouts?: Promise<OptionList>): Promise<DecisionMemoState> {
   const {catalog: tables, value, baseline, options} = store;
   const showsLayouts = showsDesignOptions() && !options.length;
   const [live, {plans, selected: index, listed}, layouts] = await Promise.all([

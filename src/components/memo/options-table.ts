@@ -15,7 +15,7 @@ import {hasPrice} from "../../lib/outputs/layouts.js";
 import {renderDelta} from "../delta.js";
 import {createButton, dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {registerReadOnlyPlan} from "../explain.js";
-import {type ComparisonResult, renderLayoutNotes, renderLayoutTable} from "../layouts/table.js";
+import {type OptionsResult, renderLayoutNotes, renderLayoutTable, reserveRows} from "../layouts/table.js";
 import {isCurrentScenario} from "../page-scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber, renderTable} from "../table.js";
@@ -26,10 +26,15 @@ import {createRenameButton} from "./rename.js";
 export function renderMemoLayouts(
   state: DecisionMemoState,
   live: PlanRenderContext,
-  layouts: ComparisonResult
+  layouts: OptionsResult
 ): HTMLElement | "" {
   return state.showsLayouts
-    ? el("div", "", el("h2", "", "Options"), renderLayoutTable(live, layouts), renderLayoutNotes(live, layouts, true))
+    ? el(
+        "div",
+        "",
+        el("h2", "", "Options"),
+        reserveRows(el("div", "", renderLayoutTable(live, layouts), renderLayoutNotes(live, layouts)), live)
+      )
     : "";
 }
 
@@ -49,7 +54,7 @@ export function renderScenarioComparisonSection(state: DecisionMemoState): HTMLE
 /** Renders the growth and the payments of each option, which can be a layout. */
 export function renderMemoCashTable(
   {memo, forecast, showsLayouts}: DecisionMemoState,
-  layouts: ComparisonResult
+  layouts: OptionsResult
 ): HTMLElement {
   const {currency, input} = forecast;
   const {headings, rows} = buildCashTable(

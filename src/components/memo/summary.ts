@@ -45,7 +45,13 @@ export function renderMemoSummary({memo, selected, forecast, isPreview}: Decisio
   const summary = summarizeSelectedPlan(memo.options, memo.fleet, catalog, memo.selected);
 
   return dimElementWhenStale(
-    el("div", "", warnings, el("p", selected.obstacle ? "finding" : "", summary, " ", renderSizedFor(forecast))),
+    el(
+      "div",
+      "",
+      warnings,
+      el("p", selected.obstacle ? "finding" : "", summary, " ", renderSizedFor(forecast)),
+      memo.guideGap && el("p", "", memo.guideGap)
+    ),
     isCurrentScenario(input) && !isPreview
   );
 }

@@ -20,6 +20,7 @@ import {
   findConflictBetweenScenarioFields,
   omitFieldsWithNoEffect
 } from "../../lib/inputs/scenario/scenario.js";
+import {endsSharing} from "../../lib/inputs/scenario/shared-failover.js";
 import {followProfiles} from "../../lib/model/fleet/growth-target.js";
 import {keepPlacement} from "../../lib/model/plan/saved-counts.js";
 import type {ControlChoice, KeptValues} from "./kept-values.js";
@@ -347,6 +348,7 @@ export class ScenarioStore {
       ...(isNewProvider && {providerVersion: undefined}),
       ...this.#mix.resize(this.value, changes)
     };
+    if (!("placement" in changes) && endsSharing(this.value, next as ScenarioInput)) next.placement = undefined;
     if (!next.profileGrowth?.length) return next;
 
     const {catalog} = this;

@@ -36,14 +36,14 @@ export function requestSharedRows(
 
   if (rowFunction === "spending") return askUntilAnswered("spending", input).then((rows) => structuredClone(rows));
   if (rowFunction !== "regionCosts") return undefined;
-  return askUntilAnswered("regions", input).then((found) => toRegionCostRows(found, fleet as ScenarioInput));
+  return askUntilAnswered("regionCosts", input).then((found) => toRegionCostRows(found, fleet as ScenarioInput));
 }
 
 /**
  * Works like `ask()`, but always settles, because a cell that waits forever never runs again. If the fleet changes, its
  * cell is about to run again, so it asks for the new fleet instead.
  */
-async function askUntilAnswered<Name extends "spending" | "regions">(
+async function askUntilAnswered<Name extends "spending" | "regionCosts">(
   name: Name,
   input: ScenarioInput
 ): Promise<QueryResult<Name>> {

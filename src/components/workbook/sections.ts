@@ -7,7 +7,7 @@ import {createReplacedSection, type UpdatablePageSection} from "../dom.js";
 import {registerDisplayedPlan} from "../explain.js";
 import {createGeneratorFromScenarioStore} from "../page-scenario.js";
 import {loadPricesAndComputePlan, type PlanRenderContext, watchBaselinePlan} from "../state/live-plan.js";
-import {watchBaselineQuery, watchQuery} from "../workers/watch.js";
+import {watchBaselineQuery, watchOptions, watchQuery} from "../workers/watch.js";
 
 export function createBomTable(bar: HTMLElement, by: BomGrouping): HTMLElement {
   const section = createReplacedSection((view: CurrentAndBaselinePlans) => renderBomTable(view, by));
@@ -30,7 +30,7 @@ export async function createDiagram(bar: HTMLElement): Promise<HTMLElement> {
 
 export async function createLayoutTable(bar: HTMLElement): Promise<HTMLElement> {
   const {section} = await import("../overview/layouts.js");
-  return follow(section, {live: watchPlan(bar), named: watchQuery("layouts"), ranked: watchQuery("rankedLayouts")});
+  return follow(section, {live: watchPlan(bar), options: watchOptions()});
 }
 
 /** Yields the plan whenever the input bar has a new value, at most once per frame. */

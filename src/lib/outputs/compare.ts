@@ -126,6 +126,14 @@ function describeTco(money: ForecastCostTotals | undefined, catalog: Catalog): s
 
 const MAX_LIMIT_ROWS = 5;
 
+interface CheckResult {
+  /** The verdict of --fail-on, as Markdown. It can be "". */
+  readonly opening: string;
+  readonly hasFailed: boolean;
+  /** The requirements that the last plan misses, unless the opening lists them. */
+  readonly misses?: readonly string[];
+}
+
 /**
  * Formats the differences in hardware, cost and limit utilization as a Markdown comment for a pull request. Two plans
  * are labeled Before and After. Three or more are shown by name as alternatives.
@@ -135,7 +143,7 @@ const MAX_LIMIT_ROWS = 5;
 export function formatPlanDiffPullRequestComment(
   compared: readonly NamedPlanToCompare[],
   catalog: Catalog,
-  check = {opening: "", hasFailed: false},
+  check: CheckResult = {opening: "", hasFailed: false},
   baseline: "Before" | "Approved" | "none" = "Before"
 ): string {
   const plans = compared.map(({plan}) => plan);
@@ -155,7 +163,9 @@ export function formatPlanDiffPullRequestComment(
     : formatMessage(catalog, plans.some(lacksPrices) ? "compared-unpriced" : "unchanged");
   const reasons = (after && explainDifferences(compared)[1]) || [];
   const warnings = new Set(plans.flatMap(listUnusedPriceWarnings).map(({message}) => message));
-  const list = [...warnings, ...reasons].map((reason) => `- ${escapeMarkdown(reason)}\n`).join("");
+  const list = [...(check.misses ?? []), ...warnings, ...reasons]
+    .map((reason) => `- ${escapeMarkdown(reason)}\n`)
+    .join("");
   // Without a baseline, nothing is known about what changed.
   const differences = baseline === "none" ? "" : `\n${table}\n`;
   return `### Headroom\n\n${check.opening}${escapeMarkdown(sentence)}\n${differences}${list && `\n${list}`}`;

@@ -5,15 +5,18 @@ import {describeBudgetCoverage} from "../analyses/designs/assessment/budget.js";
 import {formatMinutes, type RequirementMiss} from "../analyses/designs/assessment/requirements.js";
 import {describeUnpricedWan} from "../analyses/designs/assessment/wan.js";
 import type {Offer} from "../analyses/designs/offers/offer.js";
-import type {DesignReport} from "../analyses/designs/report.js";
+import type {Option} from "../analyses/designs/options/rows.js";
+import type {DesignReport, ReportedDesign} from "../analyses/designs/report.js";
 import {formatRecoveryTime} from "../analyses/failure/hardware-wait.js";
 import {type Currency, convertDollarAmountsInText, formatUsdInCurrency} from "../common/text/currency.js";
-import {formatList, formatPercent, joinParagraphs, lowerFirst, upperFirst} from "../common/text/format.js";
+import {formatPercent, joinParagraphs, upperFirst} from "../common/text/format.js";
 import {formatBulletList, formatTerminalTable, formatTitledSection, wrapText} from "../common/text/terminal.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {formatTcoLabel} from "../model/cost/cost.js";
 import {formatFlagsForText} from "./flags-to-add.js";
+import {describeAdvice, summarizeLayout} from "./layouts.js";
+import {formatFixes} from "./layouts-text.js";
 
 /** Formats the requirements that a plan misses as a section, or returns "" if it misses none. */
 export function formatMissedRequirements(misses: readonly RequirementMiss[], currency: Currency): string {
@@ -46,18 +49,24 @@ export function formatDesignReport(
   catalog: Catalog,
   given: ScenarioInput = {}
 ): string {
-  const {headline, designs, relaxations, savings, withinBudget, clustersWithinBudget, months} = report;
+  const {headline, designs, list, savings, clustersWithinBudget, months} = report;
   const convert = (text: string) => convertDollarAmountsInText(text, currency);
   const formatUsd = (usd: number) => formatUsdInCurrency(usd, currency);
 
+  const getRow = ({name}: ReportedDesign) => list.rows.find((row) => row.name === name) as Option;
+  const formatName = (design: ReportedDesign, index: number) => {
+    const {labels} = summarizeLayout(getRow(design), list, currency);
+    return [`${index + 1}. ${design.name}`, ...(labels.length ? [`(${labels.join(", ")})`] : [])].join("\n");
+  };
+
   const rows = designs.map((design, index) => [
-    `${index + 1}. ${design.name}`,
+    formatName(design, index),
     formatUsd(design.tco),
     formatUsd(design.amortizedMonthly),
     formatRecoveryTime(design, formatMinutes).replace(" + ", "\n+ "),
     formatPercent(design.blastRadius),
     formatPercent(design.regionBlastRadius),
-    design.isRecommended ? "Recommended" : design.meetsRequirements ? "Yes" : "No"
+    design.meetsRequirements ? "Yes" : "No"
   ]);
   const headings = [
     "DESIGN",
@@ -71,24 +80,18 @@ export function formatDesignReport(
 
   const notes = designs.map((design, index) => {
     const wan = upperFirst(describeUnpricedWan(design.unpricedWanMbps, catalog));
-    const sentences = [design.isCurrent && "This plan", design.details, convert(describeDesignVerdict(design)), wan];
+    const sentences = [getRow(design).description, design.details, convert(describeDesignVerdict(design)), wan];
     const text = sentences.flatMap((sentence) => (sentence ? `${sentence.replace(/\.$/, "")}.` : []));
     return wrapText([...text, formatFlagsForText(design.changes, given)].join(" ").trim(), `${index + 1}. `);
   });
 
-  const fitting = savings.filter(({id}) => withinBudget?.ids.includes(id)).map(({label}) => lowerFirst(label));
-  const remedies = [
-    ...(withinBudget ? [{label: `To stay within the budget, ${formatList(fitting)}`, ...withinBudget}] : []),
-    ...relaxations
-  ].map(({label, tco, changes}) => `${convert(label)}: TCO ${formatUsd(tco)} (${formatFlagsForText(changes, given)}).`);
-
   return joinParagraphs(
-    wrapText(`${convert(headline)}.`),
+    wrapText(`${convert(headline)}. ${describeAdvice(list)}`.trim()),
     clustersWithinBudget !== null &&
       wrapText(`${describeBudgetCoverage(clustersWithinBudget, catalog)} with the current settings.`),
     formatTerminalTable(headings, rows),
     formatTitledSection("Details and flags to add", ...notes),
-    formatTitledSection("Closest options", formatBulletList(remedies)),
+    formatFixes(list.advice, currency, given),
     formatWaysToSave(savings, months, currency, given)
   );
 }

@@ -2,13 +2,14 @@
 
 import {max} from "d3-array";
 import type {Caveats} from "../analyses/decision/caveats.js";
-import {type LayoutComparison, listNotes, type PricedLayout, selectMainRows} from "../analyses/designs/rows.js";
+import type {Option, OptionList} from "../analyses/designs/options/rows.js";
 import type {FailureSummary} from "../analyses/failure/largest.js";
 import {formatRoundTrip} from "../analyses/regions/round-trips.js";
 import {type Currency, convertDollarAmountsInText, formatUsdInCurrency} from "../common/text/currency.js";
 import {formatPercent} from "../common/text/format.js";
 import {formatTcoLabel} from "../model/cost/cost.js";
 import {
+  describeAdvice,
   describeHubs,
   formatTcoChange,
   hasPrice,
@@ -71,12 +72,11 @@ function describeScope(excludedCosts: readonly string[], hasDepreciation: boolea
 }
 
 export function renderLayoutsSvg(
-  {rows: all, headline, advice, scope, notes, months}: LayoutComparison,
+  {rows, headline, advice, scope, notes, months}: OptionList,
   currency: Currency,
   {risk, excludedCosts, missingLicenses, hasDepreciation}: Caveats,
   {cause = "", wan = "", map}: SlideExtras = {}
 ): string {
-  const rows = selectMainRows(all);
   const tco = formatTcoLabel(months);
   const total = missingLicenses ? `${tco} without\u00a0${missingLicenses}` : tco;
   const titles = map
@@ -87,16 +87,14 @@ export function renderLayoutsSvg(
   return renderTcoTableSvg({
     isWidescreen: true,
     headline: convertDollarAmountsInText(headline, currency),
-    subheading: advice?.recommendation ?? "",
+    subheading: describeAdvice({rows, advice}),
     scope,
     risk: risk?.text,
     aside: map && {tableX: narrowColumns.layout.x - 12, draw: (top) => drawMap(map, top)},
     headings: Object.values(map ? narrowColumns : wideColumns).map((column, index) => [titles[index] ?? "", column]),
     rows: rows.map((row) => ({isCurrent: row.isCurrent, draw: (top) => drawRow(row, rows, currency, top)})),
     legend: map ? [] : listUsedParts(rows.filter(hasPrice)),
-    notes: [
-      [describeScope(excludedCosts, hasDepreciation), cause, wan, ...listNotes({rows, notes})].filter(Boolean).join(" ")
-    ]
+    notes: [[describeScope(excludedCosts, hasDepreciation), cause, wan, ...notes].filter(Boolean).join(" ")]
   });
 }
 
@@ -112,10 +110,10 @@ const describeFailure = ({impact, recovery, isCovered}: FailureSummary): Text[] 
   small(recovery, isCovered ? colors.good : colors.soft)
 ];
 
-const describeLabels = (row: PricedLayout, rows: readonly PricedLayout[]): Text =>
+const describeLabels = (row: Option, rows: readonly Option[]): Text =>
   small([...(row.isCurrent ? ["This plan"] : []), ...listLabels(row, rows)].join(", "), colors.good);
 
-function describeTco(row: PricedLayout, rows: readonly PricedLayout[], currency: Currency): Text[] {
+function describeTco(row: Option, rows: readonly Option[], currency: Currency): Text[] {
   const {tco} = row.offer.design;
   const currentTco = rows.find(({isCurrent}) => isCurrent)?.offer.design.tco ?? 0;
   return hasPrice(row)
@@ -123,7 +121,7 @@ function describeTco(row: PricedLayout, rows: readonly PricedLayout[], currency:
     : [{text: "–"}];
 }
 
-function drawNarrowRow(row: PricedLayout, rows: readonly PricedLayout[], currency: Currency, y: number): Block[] {
+function drawNarrowRow(row: Option, rows: readonly Option[], currency: Currency, y: number): Block[] {
   const {name, problem, roundTrip, isSlow, unmanagedShare, regionFailure} = row;
   const texts = [
     {text: name, isBold: true},
@@ -150,7 +148,7 @@ function drawNarrowRow(row: PricedLayout, rows: readonly PricedLayout[], currenc
   ];
 }
 
-function drawWideRow(row: PricedLayout, rows: readonly PricedLayout[], currency: Currency, y: number): Block[] {
+function drawWideRow(row: Option, rows: readonly Option[], currency: Currency, y: number): Block[] {
   const {design} = row.offer;
   const formatUsd = (usd: number) => formatUsdInCurrency(usd, currency);
   const highest = max(rows.filter(hasPrice), ({offer}) => offer.design.tco) || 1;
@@ -164,9 +162,13 @@ function drawWideRow(row: PricedLayout, rows: readonly PricedLayout[], currency:
   return [
     drawTexts(texts, wideColumns.layout, y),
     bar,
-    drawTexts([small(convertDollarAmountsInText(row.verdict, currency), colors.bad)], wideColumns.bar, bar.bottom),
+    drawTexts(
+      [small(convertDollarAmountsInText(row.problem, currency), colors.bad), small(row.tradeOffs)],
+      wideColumns.bar,
+      bar.bottom
+    ),
     drawTexts([{text: hasPrice(row) ? formatUsd(design.upfront) : "–"}], wideColumns.upfront, y),
-    drawTexts([{text: formatUsd(row.monthly)}], wideColumns.monthly, y),
+    drawTexts([{text: formatUsd(design.monthly)}], wideColumns.monthly, y),
     drawTexts(describeTco(row, rows, currency), wideColumns.tco, y),
     drawTexts(describeFailure(row.clusterFailure), wideColumns.cluster, y),
     drawTexts(describeFailure(row.regionFailure), wideColumns.region, y)

@@ -1,8 +1,7 @@
 // Formats the table of the Layouts page as a terminal report.
 
 import type {Fleet} from "../analyses/designs/candidates/settings.js";
-import type {LayoutComparison} from "../analyses/designs/comparison.js";
-import {listNotes} from "../analyses/designs/rows.js";
+import type {Advice, OptionList} from "../analyses/designs/options/rows.js";
 import {describeTestedMaximum} from "../analyses/designs/tested-maximum.js";
 import {describeWanBreakEven} from "../analyses/designs/wan-break-even.js";
 import {
@@ -17,7 +16,7 @@ import {formatBulletList, formatTerminalTable, formatTitledSection, wrapText} fr
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {formatTcoLabel} from "../model/cost/cost.js";
 import {formatFlagsForText} from "./flags-to-add.js";
-import {type LayoutSummary, summarizeLayout} from "./layouts.js";
+import {describeAdvice, type LayoutSummary, summarizeLayout} from "./layouts.js";
 import {formatManagementSection} from "./management-text.js";
 
 /**
@@ -25,7 +24,7 @@ import {formatManagementSection} from "./management-text.js";
  *
  * @param given The settings that are already on the command line, which the suggested flags may have to replace.
  */
-export function formatLayoutReport(comparison: LayoutComparison, fleet: Fleet, given: ScenarioInput): string {
+export function formatLayoutReport(comparison: OptionList, fleet: Fleet, given: ScenarioInput): string {
   const {rows, headline, advice, scope, months} = comparison;
   const currency = getDisplayCurrency(fleet.input);
   const convert = (text: string) => convertDollarAmountsInText(text, currency);
@@ -36,23 +35,31 @@ export function formatLayoutReport(comparison: LayoutComparison, fleet: Fleet, g
     const flags = amounts ? formatFlagsForText(changes, given) : "";
     return wrapText([...sentences, flags].join(" "), `${index + 1}. `);
   });
-  const relaxations = (advice?.relaxations ?? []).map(
-    ({label, tco, changes}) =>
-      `${convert(label)}: TCO ${formatUsdInCurrency(tco, currency)} (${formatFlagsForText(changes, given)}).`
-  );
-  const notes = [scope, describeTestedMaximum(fleet), describeWanBreakEven(fleet), ...listNotes(comparison)].filter(
-    Boolean
-  );
+  const notes = [
+    scope,
+    describeTestedMaximum(rows, fleet),
+    describeWanBreakEven(rows, fleet),
+    ...comparison.notes
+  ].filter(Boolean);
 
   return joinParagraphs(
-    wrapText(`${convert(headline)}. ${advice?.recommendation ?? ""}`.trim()),
+    wrapText(`${convert(headline)}. ${describeAdvice(comparison)}`.trim()),
     formatCostTable(layouts, months, currency),
     formatFailureTable(layouts),
     formatManagementSection(fleet.planBom({}), fleet.catalog, fleet.today, given),
     formatTitledSection("Layouts and flags to add", ...descriptions),
-    formatTitledSection("Closest options", formatBulletList(relaxations)),
+    formatFixes(advice, currency, given),
     formatTitledSection("Notes", formatBulletList(notes.map(convert)))
   );
+}
+
+/** Formats the changes with which a design qualifies, or returns "" if one already does. */
+export function formatFixes(advice: Advice | undefined, currency: Currency, given: ScenarioInput): string {
+  const fixes = [...(advice?.budgetFixes ?? []), ...(advice?.relaxations ?? [])].map(
+    ({label, design, tco, changes}) =>
+      `${convertDollarAmountsInText(label, currency)}: ${design}, TCO ${formatUsdInCurrency(tco, currency)} (${formatFlagsForText(changes, given)}).`
+  );
+  return formatTitledSection("Closest options", formatBulletList(fixes));
 }
 
 function formatCostTable(layouts: readonly LayoutSummary[], months: number, currency: Currency): string {

@@ -3,8 +3,7 @@
 import {sum} from "d3-array";
 import type {DesignAssessment} from "../analyses/designs/assessment/assess.js";
 import {costParts, getLaterCost} from "../analyses/designs/assessment/tco-parts.js";
-import type {Layout} from "../analyses/designs/candidates/named.js";
-import type {LayoutComparison, PricedLayout} from "../analyses/designs/comparison.js";
+import type {Advice, Option, OptionList} from "../analyses/designs/options/rows.js";
 import type {FailureSummary} from "../analyses/failure/largest.js";
 import {type Currency, convertDollarAmountsInText, formatCurrencyAmount} from "../common/text/currency.js";
 import {BYTE_ORDER_MARK, type CsvCell, formatCsvLine, roundToThreeDigits} from "../common/text/format.js";
@@ -13,23 +12,27 @@ import {formatTcoLabel} from "../model/cost/cost.js";
 import {roundPreservingTotal} from "../model/cost/rounding.js";
 
 /** Returns whether a row shows a TCO. A layout that stops working is no saving, unless it is the plan on screen. */
-export const hasPrice = ({isCurrent, offer}: PricedLayout): boolean => isCurrent || !offer.design.fault;
+export const hasPrice = ({isCurrent, offer}: Option): boolean => isCurrent || !offer.design.fault;
 
 /** Lists the labels of one of a table's rows. A cheaper row can miss a requirement. */
-export function listLabels(
-  {isRecommended, isLowestCost, offer}: PricedLayout,
-  rows: readonly PricedLayout[]
-): string[] {
+export function listLabels({isRecommended, isLowestCost, offer}: Option, rows: readonly Option[]): string[] {
   const isUndercut = rows.some((row) => hasPrice(row) && row.offer.design.tco < offer.design.tco);
   const cheapest = isUndercut ? "Cheapest that qualifies" : "Cheapest layout";
   return [isRecommended && "Recommended", isLowestCost && cheapest].flatMap((label) => label || []);
+}
+
+/** Names the best row with its reason, for a slide or a terminal, where the reason is not beside the row. */
+export function describeAdvice({rows, advice}: {rows: readonly Option[]; advice?: Advice | undefined}): string {
+  const best = rows.find(({isBest}) => isBest);
+  const opening = advice?.recommendation || (best?.isRecommended && `Headroom recommends this plan, “${best.name}”.`);
+  return [opening, best?.reason].filter(Boolean).join(" ");
 }
 
 export const ROUND_TRIP_HEADING = "Worst round trip";
 export const UNMANAGED_HEADING = "Unmanaged if a region fails";
 
 /** Names a layout's hubs in a few words, such as "Frankfurt and Dallas" or "All 8 regions". */
-export function describeHubs({id, hubs, regions, description}: Layout): string {
+export function describeHubs({id, hubs, regions, description}: Option): string {
   if (id.startsWith("offer-")) return description;
   const count = sum(regions);
   const isEverywhere = hubs.length === regions.length && hubs.length > 2;
@@ -37,7 +40,7 @@ export function describeHubs({id, hubs, regions, description}: Layout): string {
   return count > hubs.length ? `${names}: ${count} management clusters` : names;
 }
 
-export const listUsedParts = (rows: readonly PricedLayout[]): typeof costParts =>
+export const listUsedParts = (rows: readonly Option[]): typeof costParts =>
   costParts.filter(({id}) => rows.some(({offer}) => offer.design.tcoParts[id]));
 
 /** Formats the difference between two amounts in USD as they are displayed, such as "+€1,099". It is "" for none. */
@@ -76,7 +79,7 @@ export interface LayoutSummary {
   readonly notes: string;
 }
 
-export function summarizeLayout(row: PricedLayout, {rows}: LayoutComparison, currency: Currency): LayoutSummary {
+export function summarizeLayout(row: Option, {rows}: OptionList, currency: Currency): LayoutSummary {
   const {upfront, monthly, tco, details, managementClusters} = row.offer.design;
   const convert = (usd = 0) => Math.round(usd * currency.rate);
   const tcoChange = convert(tco) - convert(rows.find(({isCurrent}) => isCurrent)?.offer.design.tco);
@@ -100,7 +103,7 @@ export function summarizeLayout(row: PricedLayout, {rows}: LayoutComparison, cur
  *
  * @param hasHubs whether to add the three columns about hubs at the end
  */
-export function buildLayoutCells(comparison: LayoutComparison, currency: Currency, hasHubs = false): CsvCell[][] {
+export function buildLayoutCells(comparison: OptionList, currency: Currency, hasHubs = false): CsvCell[][] {
   const {rows, months} = comparison;
   const parts = listUsedParts(rows.filter(hasPrice));
   const amountNames = [
@@ -111,7 +114,7 @@ export function buildLayoutCells(comparison: LayoutComparison, currency: Currenc
     ...parts.map(({name}) => `TCO: ${name}`)
   ];
 
-  const toCells = (row: PricedLayout): CsvCell[] => {
+  const toCells = (row: Option): CsvCell[] => {
     const {amounts, ...summary} = summarizeLayout(row, comparison, currency);
     const byTier = parts.map(({id}) => (row.offer.design.tcoParts[id] ?? 0) * currency.rate);
     const amountCells = amounts
@@ -125,7 +128,7 @@ export function buildLayoutCells(comparison: LayoutComparison, currency: Currenc
       ...amountCells,
       summary.clusterFailure,
       summary.regionFailure,
-      summary.notes
+      [summary.notes, row.reason].filter(Boolean).join(". ")
     ];
   };
 
@@ -152,6 +155,6 @@ export function buildLayoutCells(comparison: LayoutComparison, currency: Currenc
   ];
 }
 
-export function formatLayoutsCsv(comparison: LayoutComparison, currency: Currency, hasHubs?: boolean): string {
+export function formatLayoutsCsv(comparison: OptionList, currency: Currency, hasHubs?: boolean): string {
   return BYTE_ORDER_MARK + buildLayoutCells(comparison, currency, hasHubs).map(formatCsvLine).join("");
 }

@@ -3,7 +3,7 @@
 import {buildCashTable} from "../analyses/compare/cash-table.js";
 import {type DecisionMemo, summarizeSelectedPlan} from "../analyses/compare/memo.js";
 import {buildDecisionMemoTable} from "../analyses/compare/option-rows.js";
-import type {LayoutComparison} from "../analyses/designs/comparison.js";
+import type {OptionList} from "../analyses/designs/options/rows.js";
 import {buildCostSummaryRows} from "../analyses/growth/money.js";
 import {convertDollarAmountsInText, formatUsdInCurrency, getDisplayCurrency} from "../common/text/currency.js";
 import {BYTE_ORDER_MARK, type CsvCell, formatCsvLine} from "../common/text/format.js";
@@ -22,7 +22,7 @@ export function buildDecisionMemoSpreadsheetRows(
   catalog: Catalog,
   budget?: number,
   editedDecision?: string,
-  layouts?: LayoutComparison
+  layouts?: OptionList
 ): CsvCell[][] {
   const {title, date, options, selected, fleet, warnings, excludedCosts, risks, openIssues, assumptions, prices} = memo;
   const {plan, money} = options[selected] ?? {};
@@ -36,6 +36,7 @@ export function buildDecisionMemoSpreadsheetRows(
     [title, date],
     ...warnings.map((text) => ["Warning", convert(text)]),
     ["Summary", summarizeSelectedPlan(options, fleet, catalog, selected)],
+    ...(memo.guideGap ? [["Scaling guide", memo.guideGap]] : []),
     ...(memo.decision ? [["Decision requested", editedDecision ?? memo.decision]] : []),
     ...(tco ? [[tco.name, `${formatUsdInCurrency(money.tco, currency)}. ${convert(tco.notes.join(" "))}`]] : []),
     ...(reason ? [["Rationale", reason]] : []),

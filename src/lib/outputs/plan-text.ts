@@ -7,7 +7,8 @@ import {describeEndpointCost} from "../analyses/bom/endpoints.js";
 import {sumBomLines} from "../analyses/bom/groups.js";
 import {describeTiersOmittedByInstaller} from "../analyses/bom/installer-support.js";
 import {describeEtcdDiskTargets, describePrerequisites} from "../analyses/bom/prerequisites.js";
-import {stateTopRisks} from "../analyses/decision/caveats.js";
+import {describeGuideGap} from "../analyses/compare/guide-gap.js";
+import {stateBiggestRisk} from "../analyses/decision/caveats.js";
 import {findForecastMisses, findRequirementMisses, listBomLoads} from "../analyses/designs/assessment/requirements.js";
 import {createFleet} from "../analyses/designs/candidates/settings.js";
 import {
@@ -54,6 +55,7 @@ import type {Catalog} from "../inputs/catalog/tables.js";
 import {getBomRoleDisplayName} from "../inputs/catalog/vocabulary.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {describeOverrides} from "../inputs/scenario/overrides/describe.js";
+import type {Notice} from "../model/base/bill.js";
 import {getNodeOrInstanceCount, type PlanBomLine} from "../model/base/bill.js";
 import {findMachines} from "../model/cost/bom-costs.js";
 import {listOmittedCostNames} from "../model/cost/cost.js";
@@ -123,7 +125,14 @@ export function formatPlanReport(
 ): string {
   const plan = bomPlan.ordered;
   const warnings = listNotices(plan).filter(({level, code}) => level === "warning" || code === FLAGS_NEEDED);
-  const notes = listNotices(plan).filter((notice) => !warnings.includes(notice));
+  // The guide's tiers already leave room for growth, so it is compared with today's fleet.
+  const isGuideNote = ({code}: Notice) => code === "guide-above-demand";
+  const notes = [
+    ...listNotices(plan).filter((notice) => !warnings.includes(notice) && !isGuideNote(notice)),
+    ...listNotices(bomPlan.today)
+      .filter(isGuideNote)
+      .map((notice) => ({...notice, message: describeGuideGap(bomPlan, catalog) || notice.message}))
+  ];
   const later = (forecast ? listForecastWarnings(forecast) : []).filter(({code}) =>
     warnings.every((warning) => warning.code !== code)
   );
@@ -182,7 +191,7 @@ function formatHeadline(bomPlan: BomPlan, catalog: Catalog, forecast: GrowthFore
 
 /** The headline already states a blocker. */
 function riskSection(forecast: GrowthForecast, given: ScenarioInput): string {
-  const [risk] = stateTopRisks(forecast, 1);
+  const risk = stateBiggestRisk(forecast);
   if (!risk || risk.kind === "blocker") return "";
   const flags = risk.remedy ? ` Add ${formatFlagsForText(risk.remedy.changes, given)}.` : "";
   return formatTitledSection("Biggest risk", wrapText(risk.text + flags));

@@ -1,7 +1,7 @@
 // Converts the comparison by number of regions to rows for a chart.
 
 import {applyChanges} from "../analyses/designs/candidates/settings.js";
-import type {RegionOption} from "../analyses/designs/region-options.js";
+import type {Option} from "../analyses/designs/options/rows.js";
 import {getDisplayCurrency} from "../common/text/currency.js";
 import {formatCount} from "../common/text/format.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
@@ -32,7 +32,7 @@ export interface RegionCostRow {
 }
 
 /** Lists the options that work. */
-export function toRegionCostRows(options: readonly RegionOption[], input: ScenarioInput): RegionCostRow[] {
+export function toRegionCostRows(options: readonly Option[], input: ScenarioInput): RegionCostRow[] {
   const {rate} = getDisplayCurrency(input);
   const priced = options.filter(hasPrice);
   const shown = priced.map(({offer}) => Math.round(offer.design.tco * rate));
@@ -40,7 +40,7 @@ export function toRegionCostRows(options: readonly RegionOption[], input: Scenar
     regions: option.hubs.length,
     name: formatCount(option.hubs.length, "regions"),
     current: option.isCurrent,
-    addsRegion: option.addedRegion !== "",
+    addsRegion: option.changes.regions !== undefined,
     managementClusters: design.managementClusters,
     upfrontUsd: design.upfront,
     monthlyUsd: design.monthly,

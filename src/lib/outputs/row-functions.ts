@@ -3,7 +3,7 @@
 import {isUpfrontAdjusted} from "../analyses/bom/upfront.js";
 import {assessDesign} from "../analyses/designs/assessment/assess.js";
 import {createFleet} from "../analyses/designs/candidates/settings.js";
-import {compareRegionCounts} from "../analyses/designs/region-options.js";
+import {listByHubCount} from "../analyses/designs/options/further.js";
 import {buildDesignReport} from "../analyses/designs/report.js";
 import {runSteps} from "../analyses/designs/steps.js";
 import {forecastGrowth} from "../analyses/growth/forecast.js";
@@ -118,7 +118,7 @@ export function listRegionCostRows(
 ): RegionCostRow[] {
   const {input, catalog} = readScenario(source, scenario, options);
   const fleet = createFleet(input, catalog, resolveToday(source, options));
-  return toRegionCostRows(runSteps(compareRegionCounts(fleet)), input);
+  return toRegionCostRows(runSteps(listByHubCount(fleet)), input);
 }
 
 export function listRegionRows(

@@ -5,7 +5,8 @@ import type {BomLine} from "../analyses/bom/bom.js";
 import {bomCostColumns, bomHardwareColumns} from "../analyses/bom/columns.js";
 import {isHardwarePurchase, listPurchases, type Purchase} from "../analyses/bom/purchases.js";
 import {listScenarioSettingsForPrintout} from "../analyses/compare/assumptions.js";
-import {MAX_TOP_RISKS, stateTopRisks} from "../analyses/decision/caveats.js";
+import {stateTopRisks} from "../analyses/decision/caveats.js";
+import {MAX_TOP_RISKS} from "../analyses/decision/risks.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {buildOrderBom} from "../analyses/growth/order-bom.js";
 import {getFirstOrder} from "../analyses/growth/orders/pending.js";
@@ -171,7 +172,7 @@ function buildRiskRows(forecast: GrowthForecast): Row[] {
       ...Array(RISK_CELL.columns - 1).fill(null)
     ]
   );
-  return [boldRow(["Biggest risks"]), ...rows];
+  return [boldRow(["Risks"]), ...rows];
 }
 
 function buildAssumptionRows(bomPlan: BomPlan, forecast: GrowthForecast, permalink: string): Row[] {

@@ -2,11 +2,11 @@
 
 import {sum} from "d3-array";
 import type {Currency} from "../../common/text/currency.js";
-import {formatCount, lowerFirst} from "../../common/text/format.js";
+import {formatCount} from "../../common/text/format.js";
 import {describeGrowth} from "../../inputs/scenario/forms/growth-model.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {findTarget} from "../../model/fleet/growth-target.js";
-import type {PricedLayout} from "../designs/comparison.js";
+import type {Option} from "../designs/options/rows.js";
 import {forecastAnnualCosts, tabulateCash} from "../growth/annual-cost.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import type {GrowthForecastMonth} from "../growth/forecast-month.js";
@@ -24,14 +24,14 @@ export interface CashTable {
 export function buildCashTable(
   {options}: Pick<DecisionMemo, "options">,
   currency: Currency,
-  layouts?: readonly PricedLayout[]
+  layouts?: readonly Option[]
 ): CashTable {
   const rows = options.flatMap(({letter, name, forecast}) => {
     const growth = describeFleetGrowth(forecast);
     const approved = Math.round(currency.rate * sumApprovedUpfront(forecast.growth.scenario));
     if (layouts)
       return layouts.map((row) => ({
-        name: nameLayout(row, layouts),
+        name: row.name,
         growth,
         approved,
         costs: row.offer.design.annualCosts
@@ -54,12 +54,6 @@ export function buildCashTable(
       return {name, growth, amounts: [...amounts, sum(amounts)]};
     })
   };
-}
-
-/** Adds what sets a layout apart from another of the same name. */
-function nameLayout(row: PricedLayout, layouts: readonly PricedLayout[]): string {
-  if (layouts.find(({name}) => name === row.name) === row) return row.name;
-  return `${row.name} (${lowerFirst(row.offer.design.details || row.description)})`;
 }
 
 /** Returns a phrase such as "494 clusters in January 2030 (+40%/year)". */

@@ -11,6 +11,7 @@ import {
 } from "../../common/text/currency.js";
 import {formatDuration, lowerFirst} from "../../common/text/format.js";
 import type {MessageParams} from "../../common/text/message-template.js";
+import {getRuleFraction} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import {cloudCommitmentTermLabels, priceBookLabels} from "../../inputs/catalog/price-books.js";
 import {formatApprovalDate} from "../../inputs/scenario/approval.js";
@@ -20,8 +21,8 @@ import {formatFleetProviders, isHybridFleet} from "../../inputs/scenario/region-
 import {addMonths, formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatTcoLabel} from "../../model/cost/cost.js";
 import {describeManagementClusters} from "../../notices/headline.js";
-import {findFailover, type LayoutComparison} from "../designs/comparison.js";
 import type {Offer} from "../designs/offers/offer.js";
+import {findFailover, type Option} from "../designs/options/rows.js";
 import {type ActionPlanStep, buildActionPlan} from "../growth/actions.js";
 import {roundTcoComponents} from "../growth/annual-cost.js";
 import type {GrowthForecast} from "../growth/forecast.js";
@@ -43,7 +44,7 @@ export function describeRequestedDecision(forecast: GrowthForecast, lacksFailove
   const hasOwned = forecast.installed.length > 0;
   // A new plan in a cloud needs only a budget. Its instance types are in the appendix.
   const actions = hasOwned || growth.scenario.priceBook === "onprem" ? buildActionPlan(forecast, catalog) : [];
-  const purchases = actions.filter(({kind}) => kind === "order" || kind === "reserve");
+  const purchases = actions.filter((step) => ["order", "reserve"].includes(step.kind) && !isNegligible(step, forecast));
   const isCurrent = ({neededBy, date}: ActionPlanStep) =>
     neededBy <= growth.start || (hasOwned && date <= growth.today);
   const steps = purchases.filter(isCurrent).map(describe);
@@ -73,6 +74,21 @@ export function describeRequestedDecision(forecast: GrowthForecast, lacksFailove
       amount: format(approved.tco)
     });
   return [record, decision, compareWithTotalBudget(forecast), followUp].filter(Boolean).join(" ");
+}
+
+/** Returns whether a later order adds under 1% to the TCO, and so needs no approval. The action plan still lists it. */
+function isNegligible({neededBy}: ActionPlanStep, {months, orders, money, catalog}: GrowthForecast): boolean {
+  const month = months.findIndex(({fleet}) => fleet.date === neededBy);
+  const items = orders.filter((item) => item.month === month);
+  if (!money || month < 1 || !items.length || items.some(({priceNote}) => priceNote === "Not priced")) return false;
+
+  // Capacity on existing hosts has no price of its own, but raises the amortized cost.
+  const [before = 0, after = 0] = [month - 1, month].map((index) => months[index]?.cost?.plan);
+  const addedUsd = Math.max(
+    sum(items, ({upfront}) => upfront),
+    (after - before) * (money.months - month)
+  );
+  return addedUsd < getRuleFraction(catalog, "costs-alike") * money.tco;
 }
 
 /** Names where the design runs and on which terms, such as "AWS (3-year commitment, 18% discount)". */
@@ -115,10 +131,10 @@ function compareWithTotalBudget({growth: {scenario}, money, catalog}: GrowthFore
   });
 }
 
-/** Offers the layout table's row with failover, and says what it buys. Returns `undefined` if that row does not work. */
-export function offerFailover(layouts: LayoutComparison, {money, catalog}: GrowthForecast): Offer | undefined {
-  const row = findFailover(layouts);
-  if (!row || row.isCurrent) return undefined;
+/** Offers the cheapest row with failover, and says what it buys. Returns `undefined` if no row adds any. */
+export function offerFailover(rows: readonly Option[], {money, catalog}: GrowthForecast): Offer | undefined {
+  const row = findFailover(rows);
+  if (!row) return undefined;
 
   const {name, offer, regionFailure, clusterFailure} = row;
   const params = {

@@ -28,10 +28,10 @@ import {describeInfeasibility, describeManagementClusters, describeMissingPrice}
 import {listUnusedPriceWarnings} from "../../notices/plan-notices.js";
 import {noticeCodesDuplicatingForecastActions} from "../../notices/sizing-notices.js";
 import {describeInfeasibilityOrExceededLimit} from "../../notices/summary.js";
-import {MAX_TOP_RISKS, stateRisk} from "../decision/caveats.js";
-import type {Risk} from "../decision/design-risks.js";
+import {type Risk, withoutInputHints} from "../decision/design-risks.js";
 import {listLargestExcludedCosts} from "../decision/excluded-costs.js";
-import {rankRisks, withoutInputHints} from "../decision/risks.js";
+import {stateRisk} from "../decision/remedies.js";
+import {MAX_TOP_RISKS, rankRisks} from "../decision/risks.js";
 import {findForecastMisses} from "../designs/assessment/requirements.js";
 import {
   findBreakEvenPrice,
@@ -41,8 +41,8 @@ import {
   needsHypervisor
 } from "../designs/break-even.js";
 import {explainWhyLayoutIsRuledOut} from "../designs/candidates/layouts.js";
-import type {LayoutComparison} from "../designs/comparison.js";
 import type {Offer} from "../designs/offers/offer.js";
+import type {OptionList} from "../designs/options/rows.js";
 import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
 import {summarizeLargestFailures} from "../failure/largest.js";
 import {type FailureScope, failureScopes} from "../failure/losses.js";
@@ -61,6 +61,7 @@ import {type ForecastCostTotals, formatTcoLabel} from "../growth/money.js";
 import {type FormattedScenarioSettingGroup, listScenarioSettingsForPrintout} from "./assumptions.js";
 import {describePriceSource, findPriceBookMismatchWarning, type NamedPlanToCompare} from "./compare.js";
 import {describePlace, describeRequestedDecision, offerFailover} from "./decision.js";
+import {describeGuideGap} from "./guide-gap.js";
 
 /** A candidate plan in a decision memo (a printable comparison of plans), with the letter that identifies it. */
 export interface CandidatePlan extends NamedPlanToCompare {
@@ -109,10 +110,10 @@ export interface DecisionMemo {
   /** The index of the selected option. */
   readonly selected: number;
   readonly fleet: string;
-  /** The warnings at the top of the memo: missed requirements, an exceeded limit, and the biggest risk to the design. */
+  /** The warnings at the top of the memo: missed requirements, an exceeded limit, and a decisive risk. */
   readonly warnings: readonly string[];
   readonly missesRequirements: boolean;
-  /** Whether `warnings` ends with the first of `risks`. A mere assumption is not a warning. */
+  /** Whether `warnings` ends with the first of `risks`. */
   readonly warnsOfRisk: boolean;
   /** The changes that would remove the risks, apart from `failover`. */
   readonly remedies: readonly Offer[];
@@ -120,6 +121,8 @@ export interface DecisionMemo {
   readonly failover: Offer | undefined;
   /** What the readers are asked to approve, or "" if the option is infeasible, exceeds a limit or misses a requirement. */
   readonly decision: string;
+  /** A sentence on how much more hardware the NKP scaling guide gives, or "" unless that is over twice as much. */
+  readonly guideGap: string;
   /** The largest costs that the totals leave out, largest first. */
   readonly excludedCosts: readonly string[];
   /** The risks that are most likely to change the decision, most serious first. There are at most three. */
@@ -135,7 +138,7 @@ export interface DecisionMemo {
 /**
  * Builds the decision memo for a set of plans, one of which is selected.
  *
- * @param layouts the selected plan's layout table, which prices failover
+ * @param list the selected plan's list of options, which prices failover and the remedies
  * @throws Error if `selected` is not the index of an option
  */
 export function buildDecisionMemo(
@@ -143,7 +146,7 @@ export function buildDecisionMemo(
   catalog: Catalog,
   today: Date,
   selected = 0,
-  layouts?: LayoutComparison
+  list?: OptionList
 ): DecisionMemo {
   const date = today.toISOString().slice(0, 10);
   const options = compared.map((option): AnalyzedCandidatePlan => {
@@ -162,11 +165,11 @@ export function buildDecisionMemo(
   const ranked = rankRisks(chosen.forecast);
   const top = ranked.filter(({kind}) => !["blocker", "warning", "note"].includes(kind)).slice(0, MAX_TOP_RISKS);
   const gap = ranked.find(({kind}) => kind === "failover");
-  const failover = gap && !problem && layouts ? offerFailover(layouts, chosen.forecast) : undefined;
-  const stated = top.map((risk) => stateRisk(risk, chosen.forecast));
+  const failover = gap && !problem && list ? offerFailover(list.rows, chosen.forecast) : undefined;
+  const stated = top.map((risk) => stateRisk(risk, chosen.forecast, () => list?.rows ?? []));
   const risks = stated.map(({kind, text}) => (kind === "failover" && failover ? `${text} ${failover.note}` : text));
 
-  const warnsOfRisk = !chosen.obstacle && top.some(({kind}) => kind !== "assumption");
+  const warnsOfRisk = !chosen.obstacle && top[0]?.kind === "decisive";
   const biggest = warnsOfRisk && (problem ? risks[0] : formatMessage(catalog, "biggest-risk", {risk: risks[0]}));
   const warnings = chosen.obstacle ? [] : [...misses.map(({message}) => message), problem, biggest || ""];
   const mixedPrices = findPriceBookMismatchWarning(compared, catalog)?.message;
@@ -179,9 +182,10 @@ export function buildDecisionMemo(
     warnings: [...warnings.filter(Boolean), ...listUnusedPriceWarnings(chosen.plan).map(({message}) => message)],
     missesRequirements: misses.length > 0,
     warnsOfRisk,
-    remedies: stated.flatMap(({remedy}) => remedy ?? []),
+    remedies: stated.flatMap(({remedy}) => (remedy && remedy.changes !== failover?.changes ? remedy : [])),
     failover,
     decision: problem || misses.length ? "" : describeRequestedDecision(chosen.forecast, Boolean(chosen.redundancyGap)),
+    guideGap: describeGuideGap(chosen.bomPlan, chosen.catalog),
     excludedCosts: listLargestExcludedCosts(chosen.bomPlan, chosen.catalog),
     risks,
     openIssues: [

@@ -13,7 +13,7 @@ import {getPurchasedServerCount} from "../../model/plan/hardware.js";
 import {type BomTotals, groupBom, sumBomLines} from "../bom/groups.js";
 import {getTotalDiskGiBExplanationPath} from "../bom/paths.js";
 import {listDesignRisks} from "../decision/design-risks.js";
-import {getLayoutRowName} from "../designs/candidates/named.js";
+import {getDesignName} from "../designs/options/names.js";
 import {failureScopes} from "../failure/losses.js";
 import {failureScopeLabels} from "../failure/messages.js";
 import {computeDepreciationInWholeUsd, OWED_LABEL, roundOwedAfterward} from "../growth/money.js";
@@ -120,7 +120,7 @@ function hardwareRows(options: readonly AnalyzedCandidatePlan[], totals: readonl
       : []),
     {
       name: "Layout",
-      values: options.map(({bomPlan, catalog, forecast}) => getLayoutRowName(bomPlan, catalog, forecast.growth.today))
+      values: options.map(({bomPlan, catalog, forecast}) => getDesignName(bomPlan, catalog, forecast.growth.today))
     },
     {
       name: "Management clusters",

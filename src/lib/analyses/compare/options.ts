@@ -19,9 +19,9 @@ import {initialExampleScenario} from "../../inputs/scenario/scale-tiers.js";
 import {listHubNames} from "../../model/placement/hubs.js";
 import type {BomPlan} from "../../model/plan/bom-plan.js";
 import {survivedFailureLabels} from "../designs/assessment/survival.js";
-import {getLayoutRowName} from "../designs/candidates/named.js";
 import {formatHostingTitle, listHostingChoices} from "../designs/candidates/providers.js";
 import {automaticManagement} from "../designs/candidates/settings.js";
+import {getDesignName} from "../designs/options/names.js";
 import {formatSettingValue} from "./assumptions.js";
 import {MAX_COMPARED_SCENARIOS} from "./comparison.js";
 import {getScenarioKey} from "./scenario-key.js";
@@ -111,7 +111,7 @@ const namingOrder: readonly FieldKey[] = [
 ];
 
 /** The settings that a row of the layout table changes. */
-const layoutKeys: readonly string[] = [...Object.keys(automaticManagement), "survive"];
+const layoutKeys: readonly string[] = [...Object.keys(automaticManagement), "survive", "placement"];
 
 /**
  * Names each option after its rows in Servers or cloud and the layout table, if those differ, and then by the settings that
@@ -127,9 +127,7 @@ export function nameOptions(
   const comparesPlaces = differing.some((key) => hostingKeys.includes(key));
   const places = options.map(({bomPlan, catalog}) => (comparesPlaces ? namePlace(bomPlan, catalog) : ""));
   const comparesLayouts = differing.some((key) => layoutKeys.includes(key));
-  const layouts = options.map(({bomPlan, catalog}) =>
-    comparesLayouts ? getLayoutRowName(bomPlan, catalog, today) : ""
-  );
+  const layouts = options.map(({bomPlan, catalog}) => (comparesLayouts ? getDesignName(bomPlan, catalog, today) : ""));
 
   return plans.map((plan, index) => {
     const {name, clusters} = plan.inputs;

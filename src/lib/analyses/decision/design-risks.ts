@@ -1,8 +1,8 @@
 // Finds the risks that come from where a plan runs and how long it lasts. Only these can be decisive, so finding the
 // Overview's headline risk needs nothing else.
 
+import {splitSentences} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
-import {usesNewOnPremServers} from "../../inputs/scenario/scenario.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {isWorkable} from "../../model/evaluation/violations.js";
 import {listRemoteManagementPairs} from "../../model/placement/latency.js";
@@ -62,8 +62,8 @@ function checkLifetime({months, plan, catalog}: GrowthForecast): Risk | undefine
 }
 
 /**
- * Reports a region whose loss leaves others unmanaged until hardware arrives. Existing hosts elsewhere may have room, so
- * it is decisive only on new servers. If a requirement covers that failure, its own check reports it.
+ * Reports a region whose loss leaves others unmanaged until hardware arrives. If a requirement covers that failure, its
+ * own check reports it.
  */
 function checkHardwareWait({plan, catalog}: GrowthForecast): Risk | undefined {
   const {scenario} = plan;
@@ -79,7 +79,7 @@ function checkHardwareWait({plan, catalog}: GrowthForecast): Risk | undefined {
     wait: formatWait(failure.hardwareWaitDays),
     time: formatRecoveryTime(toRecoveryTime(failure))
   });
-  return {id: "hardware-wait", kind: usesNewOnPremServers(scenario) ? "decisive" : "design", text};
+  return {id: "hardware-wait", kind: "decisive", text};
 }
 
 /** Reports hosts that would fill up within the horizon if their other load grew like the fleet's machines. */
@@ -92,4 +92,11 @@ function checkOtherLoad({plan, current, months, catalog}: GrowthForecast): Risk 
 
   const params = {...toMarginParams(margin), date: formatForecastDate(full.fleet.date)};
   return {id: "other-load", kind: "decisive", text: formatMessage(catalog, "risk/other-load", params)};
+}
+
+/** Removes the sentences that ask the user to enter a value, because a file has no input fields. */
+export function withoutInputHints(message: string): string {
+  return splitSentences(message)
+    .filter((sentence) => !sentence.startsWith("Enter "))
+    .join(" ");
 }

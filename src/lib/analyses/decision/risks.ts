@@ -3,7 +3,6 @@
 
 import {sort} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
-import {splitSentences} from "../../common/text/format.js";
 import type {Notice} from "../../model/base/bill.js";
 import {listNotices} from "../../notices/plan-notices.js";
 import {findForecastMisses} from "../designs/assessment/requirements.js";
@@ -35,6 +34,9 @@ const omittedCodes: readonly string[] = ["estimated-prices", "guide-above-demand
 /** These warnings say only that a region is managed remotely, which the risks of doing so already say. */
 const remoteCodes: readonly string[] = ["regions-ignored", "regions-without-management-cluster"];
 const remoteRiskIds: readonly string[] = ["hosted-from-afar", "latency", "hardware-wait"];
+
+/** The number of risks that a memo or a workbook shows. */
+export const MAX_TOP_RISKS = 3;
 
 /** Lists every risk of a plan, most serious first. */
 export const rankRisks = memoize((forecast: GrowthForecast): readonly Risk[] => {
@@ -70,11 +72,4 @@ function listFailoverGap(forecast: GrowthForecast): Risk[] {
   const text = explainMissingNPlusOneRedundancy(failures, catalog, {namesLimits: false});
   if (!text || findForecastMisses(forecast).some(({requirement}) => requirement === "survive")) return [];
   return [{id: "failover", kind: "failover", text}];
-}
-
-/** Removes the sentences that ask the user to enter a value, because a file has no input fields. */
-export function withoutInputHints(message: string): string {
-  return splitSentences(message)
-    .filter((sentence) => !sentence.startsWith("Enter "))
-    .join(" ");
 }

@@ -1,4 +1,4 @@
-// States what the layout table means for the plan on screen.
+// States who manages the fleet of the plan on screen.
 
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
@@ -7,7 +7,6 @@ import {listHubNames} from "../../model/placement/hubs.js";
 import {listLinks, listSlowLinks} from "../../model/placement/latency.js";
 import type {BomPlan} from "../../model/plan/bom-plan.js";
 import {findWorstRoundTrip} from "../regions/round-trips.js";
-import type {Layout} from "./candidates/named.js";
 
 /** A headline names at most this many hubs. */
 const MAX_NAMED = 3;
@@ -36,17 +35,5 @@ export function describePlacement({today, ordered}: BomPlan, catalog: Catalog): 
     regions,
     isPair: regions === 2,
     ms: !worst.hasUnknown && worst.ms
-  });
-}
-
-/** Says how another layout shortens the slow links of the current one. */
-export function describeNearerHubs(current: Layout, other: Layout, maxMs: number, catalog: Catalog): string {
-  const added = other.hubs.filter((hub) => !current.hubs.includes(hub));
-  const removed = current.hubs.filter((hub) => !other.hubs.includes(hub));
-  return formatMessage(catalog, "layout-headline/nearer", {
-    added,
-    removed,
-    count: added.length > 1 && added.length,
-    maxMs
   });
 }

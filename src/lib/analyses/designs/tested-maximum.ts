@@ -5,12 +5,11 @@ import {formatUsdInCurrency, getDisplayCurrency} from "../../common/text/currenc
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
-import {findConflictBetweenScenarioFields} from "../../inputs/scenario/scenario.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {countLargestShare} from "../failure/resilience.js";
 import {assessCandidate, type DesignAssessment} from "./assessment/assess.js";
-import {defineRegionLayouts} from "./candidates/named.js";
-import {applyChanges, type Fleet} from "./candidates/settings.js";
+import type {Fleet} from "./candidates/settings.js";
+import type {Option} from "./options/rows.js";
 
 export interface TestedMaximum {
   /** The ID of the override that changes the maximum. */
@@ -23,14 +22,16 @@ export interface TestedMaximum {
   readonly tco: number;
 }
 
-/** Returns `undefined` unless Regional costs more than Centralized, and raising one tested maximum makes them equal. */
-export function findTestedMaximum(fleet: Fleet): TestedMaximum | undefined {
-  const {input, scenario, catalog} = fleet;
-  if (scenario.regions.length < 2) return undefined;
-
-  const {central, spread} = defineRegionLayouts(scenario);
-  if ([central, spread].some((changes) => findConflictBetweenScenarioFields(applyChanges(input, changes))))
-    return undefined;
+/**
+ * Returns `undefined` unless the rows have both layouts, Regional costs more than Centralized, and raising one tested
+ * maximum makes them equal.
+ */
+export function findTestedMaximum(rows: readonly Option[], fleet: Fleet): TestedMaximum | undefined {
+  const {scenario, catalog} = fleet;
+  const [central, spread] = [1, scenario.regions.length].map(
+    (count) => rows.find(({level, hubs}) => level === "none" && hubs.length === count)?.changes
+  );
+  if (scenario.regions.length < 2 || !central || !spread) return undefined;
 
   const assessBoth = (overrides = scenario.overrides) =>
     [central, spread].map((changes) => assessCandidate({...changes, overrides}, fleet).design) as Pair;
@@ -48,8 +49,8 @@ export function findTestedMaximum(fleet: Fleet): TestedMaximum | undefined {
 }
 
 /** Names the tested maximum that separates the layouts' costs, or returns "". */
-export function describeTestedMaximum(fleet: Fleet): string {
-  const maximum = findTestedMaximum(fleet);
+export function describeTestedMaximum(rows: readonly Option[], fleet: Fleet): string {
+  const maximum = findTestedMaximum(rows, fleet);
   if (!maximum) return "";
   const tco = formatUsdInCurrency(maximum.tco, getDisplayCurrency(fleet.scenario));
   return formatMessage(fleet.catalog, "layout-note/tested", {...maximum, tco});

@@ -3,13 +3,12 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {assessDesign} from "../../../../src/lib/analyses/designs/assessment/assess.js";
-import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
-import {offerCheaperDesign} from "../../../../src/lib/analyses/designs/offers/recommendation.js";
 import {buildDesignReport} from "../../../../src/lib/analyses/designs/report.js";
-import {type DesignSearchResult, getCurrentDesign, searchDesigns} from "../../../../src/lib/analyses/designs/search.js";
+import {type DesignSearchResult, searchDesigns} from "../../../../src/lib/analyses/designs/search.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
+import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {listSlowLinks} from "../../../../src/lib/model/placement/latency.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {getCatalog, realisticFleet, toScenario} from "../../../sizing-properties/fleets.js";
@@ -42,13 +41,16 @@ test("the automatic plan is within 5 percent of the recommendation for 90 percen
     const isSlow = listSlowLinks(plan(input, catalog), catalog).length > 0;
     const result = search(isSlow ? {...input, maxRttMs: 200} : input);
     const recommended = result.designs.find(({isRecommended}) => isRecommended);
-    return !recommended || Math.abs(getCurrentDesign(result).tco / recommended.tco - 1) > 0.05;
+    return (
+      !recommended ||
+      Math.abs(Number(result.designs.find(({isCurrent}) => isCurrent)?.tco) / recommended.tco - 1) > 0.05
+    );
   });
   expect(apart.length, JSON.stringify(apart)).toBeLessThanOrEqual(0.1 * fleets.length);
 }, 1_800_000);
 
 describe("a cheaper design that gives something up", () => {
-  test("is a way to save if it manages regions remotely", () => {
+  test("is listed, but neither recommended nor a way to save, if it manages regions remotely", () => {
     const input = {clusters: 1_800, machines: 45_000, regions: createEqualRegions(3)};
     const {designs, savings} = buildDesignReport(input, onprem, TODAY);
     const cheapest = designs.find(({isLowestCost}) => isLowestCost);
@@ -56,16 +58,14 @@ describe("a cheaper design that gives something up", () => {
     expect(designs[0]).toMatchObject({isRecommended: true, layout: "regional", tradeOff: "", regionBlastRadius: 1 / 3});
     expect(cheapest).toMatchObject({layout: "multi", regionBlastRadius: 1});
     expect(cheapest?.tradeOff).toContain("region-2 and region-3");
-    expect(savings.map(({changes}) => changes)).toContainEqual(cheapest?.changes);
+    expect(savings.filter(({changes}) => "layout" in changes)).toEqual([]);
   });
 
-  test("is not recommended if it drops the workers, even once it is applied", () => {
-    const {designs} = search({clusters: 100, provider: "vsphere", managementTopology: "compact", horizon: 12});
-    expect(designs[0]).toMatchObject({isRecommended: true, changes: {managementTopology: "standard"}});
-    expect(designs.find(({isCurrent}) => isCurrent)).toMatchObject({
-      isLowestCost: true,
-      tradeOff: "Has no worker nodes"
-    });
+  test("is a way to save if it drops the workers, and brings no other advice once it is applied", () => {
+    const input = {clusters: 100, provider: "vsphere", horizon: 12} as const;
+    const compact = buildDesignReport(input, onprem, TODAY).savings.find(({id}) => id === "compact");
+    expect(compact?.changes).toEqual({managementTopology: "compact"});
+    expect(search({...input, ...compact?.changes}).designs[0]).toMatchObject({isCurrent: true, isRecommended: true});
   });
 
   test("is not recommended if it outgrows the largest tested hub", () => {
@@ -81,7 +81,7 @@ describe("a cheaper design that gives something up", () => {
     expect(assessDesign(input, onprem, TODAY).tradeOff).toBe("");
   });
 
-  test("includes one hub in each provider of a hybrid fleet", () => {
+  test("includes the cheaper provider for the only hub of a hybrid fleet", () => {
     const input = {
       clusters: 180,
       provider: "vsphere",
@@ -92,20 +92,24 @@ describe("a cheaper design that gives something up", () => {
     const {designs} = searchDesigns(input, getCatalog(input), TODAY);
     const hubs = designs.filter(({changes}) => changes.hybridManagement === "hub");
 
-    expect(new Set(hubs.map(({changes}) => changes.globalRegion))).toEqual(new Set([undefined, "eastus"]));
-    expect(hubs.filter(({isRecommended}) => isRecommended)).toEqual([]);
-    expect(hubs.map(({tco}) => tco)).toEqual(hubs.map(({changes}) => getTco({...input, ...changes})));
+    const tcos = ["dc1", "eastus"].map((globalRegion) =>
+      Number(getTco({...input, hybridManagement: "hub", globalRegion}))
+    );
+    expect(hubs).toMatchObject([{tco: Math.min(...tcos), isRecommended: false}]);
   });
 });
 
 describe("the offer of a cheaper design", () => {
-  test("has the price of applying it, and then disappears", () => {
-    const input = {clusters: 100, managementClusters: 6, policyCap: 80, horizon: 12};
-    const offer = offerCheaperDesign(search(input), createFleet(input, onprem, TODAY));
-    const applied = {...input, ...offer?.changes};
+  const offer = (input: ScenarioInput) => buildDesignReport(input, getCatalog(input), TODAY).cheaperDesign;
 
-    expect(offer?.addedUsd).toBe(Math.round(getTco(applied) ?? 0) - Math.round(getTco(input) ?? 0));
-    expect(offerCheaperDesign(search(applied), createFleet(applied, onprem, TODAY))).toBeNull();
+  test("has the price of applying it, and then disappears", () => {
+    const input = {...initialExampleScenario, survive: "region"} as const;
+    const found = offer(input);
+    const applied = {...input, ...found?.changes};
+
+    expect(found?.addedUsd).toBe(Math.round(getTco(applied) ?? 0) - Math.round(getTco(input) ?? 0));
+    expect(found?.addedUsd).toBeLessThan(0);
+    expect(offer(applied)).toBeNull();
   });
 
   test.each<ScenarioInput>([
@@ -114,8 +118,17 @@ describe("the offer of a cheaper design", () => {
     {managementClusters: 2, fleetController: true}
   ])("is not made if it would undo %j", (choice) => {
     const input = {clusters: 100, regions: createEqualRegions(2), horizon: 12, ...choice};
-    const result = search(input);
-    expect(result.designs.find(({isRecommended}) => isRecommended)?.managementClusters).toBe(1);
-    expect(offerCheaperDesign(result, createFleet(input, onprem, TODAY))).toBeNull();
+    expect(search(input).designs.find(({isLowestCost}) => isLowestCost)?.managementClusters).toBe(1);
+    expect(offer(input)).toBeNull();
+  });
+
+  test("is a way to save if only the count differs", () => {
+    const input = {clusters: 100, managementClusters: 6, horizon: 12};
+    const {cheaperDesign, savings} = buildDesignReport(input, onprem, TODAY);
+    expect(cheaperDesign).toBeNull();
+    expect(savings.find(({id}) => id === "design")).toMatchObject({
+      changes: {managementClusters: "auto"},
+      design: {managementClusters: 1, tco: getTco({clusters: 100, horizon: 12})}
+    });
   });
 });

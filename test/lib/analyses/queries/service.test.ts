@@ -102,7 +102,7 @@ describe("the Web Worker's query service", () => {
   });
 
   test("answers a layouts query with structured-cloneable data", async () => {
-    const answer = await createService().answer({...setting, name: "rankedLayouts"});
+    const answer = await createService().answer({...setting, name: "options", args: ["short"]});
     expect(answer.rows.map(({isCurrent}) => isCurrent).lastIndexOf(true)).toBe(0);
     expect(structuredClone(answer)).toEqual(answer);
   });

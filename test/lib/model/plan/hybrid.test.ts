@@ -1,8 +1,9 @@
 import {readFileSync} from "node:fs";
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
-import {listLayouts} from "../../../../src/lib/analyses/designs/candidates/named.js";
 import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
+import {listOptions} from "../../../../src/lib/analyses/designs/options/list.js";
+import {runSteps} from "../../../../src/lib/analyses/designs/steps.js";
 import {explain} from "../../../../src/lib/analyses/explain/explain.js";
 import {analyzeZoneClusterAndRegionOutages} from "../../../../src/lib/analyses/failure/failure.js";
 import {forecastRemainingCapacity} from "../../../../src/lib/analyses/growth/capacity-table.js";
@@ -219,11 +220,9 @@ describe("one hub", () => {
   });
 
   test("is compared with management clusters per provider", () => {
-    const layouts = listLayouts(createFleet({...hybrid, horizon: 2}, catalog, TODAY));
-    expect(layouts.filter(({id, isCurrent}) => isCurrent || id === "central").map(({regions}) => regions)).toEqual([
-      [1, 0, 0],
-      [1, 0, 1]
-    ]);
+    const {rows} = runSteps(listOptions(createFleet({...hybrid, horizon: 2}, catalog, TODAY)));
+    expect(rows.find(({isCurrent}) => isCurrent)?.regions).toEqual([1, 0, 1]);
+    expect(rows.find(({changes}) => changes.hybridManagement === "hub")?.regions).toEqual([1, 0, 0]);
   });
 });
 

@@ -1,7 +1,7 @@
 // Tests both sides of each decision threshold in data/rules.csv. The percentages are those that the manual states.
 
 import {describe, expect, test} from "vitest";
-import {savesEnough} from "../../../../src/lib/analyses/designs/search.js";
+import {savesEnough} from "../../../../src/lib/analyses/designs/options/outcomes.js";
 import {approvePlan} from "../../../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {evaluateAsNumbers, toNumbersFromOneSample} from "../../../../src/lib/common/engine/value.js";

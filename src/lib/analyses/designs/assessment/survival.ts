@@ -47,7 +47,7 @@ export function findSurvivalObstacle(plan: Plan, catalog: Catalog): string {
 }
 
 /** Finds a failure that leaves nothing to take over, however large the nodes are. */
-function findPlacementObstacle(plan: Plan, catalog: Catalog): Obstacle | undefined {
+export function findPlacementObstacle(plan: Plan, catalog: Catalog): Obstacle | undefined {
   const {scenario} = plan;
   const clusters = plan.demand.managementClusters;
   if (scenario.survive === "zone")

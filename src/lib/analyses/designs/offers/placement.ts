@@ -23,8 +23,7 @@ import type {Plan} from "../../../model/plan/plan.js";
 import {recordPlacement} from "../../../model/plan/saved-placement.js";
 import {assessDesign} from "../assessment/assess.js";
 import {findHubsInReach} from "../candidates/hubs.js";
-import {isValid} from "../candidates/named.js";
-import {automaticPlacement, type Fleet, omitUnchanged} from "../candidates/settings.js";
+import {automaticPlacement, type Fleet, isValid, omitUnchanged} from "../candidates/settings.js";
 import {mapInSteps, type Steps} from "../steps.js";
 import {type Offer, priceOffer} from "./offer.js";
 

@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
-import {compareRegionCounts} from "../../../../src/lib/analyses/designs/region-options.js";
+import {listByHubCount} from "../../../../src/lib/analyses/designs/options/further.js";
 import {runSteps} from "../../../../src/lib/analyses/designs/steps.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
@@ -8,7 +8,7 @@ import {onprem} from "../../../support/priced.js";
 
 const evenly = (...names: string[]) => names.map((name) => ({name, share: 1 / names.length}));
 const compare = (input: ScenarioInput) =>
-  runSteps(compareRegionCounts(createFleet({growthPercent: 0, horizon: 6, ...input}, onprem, "2026-12-30")));
+  runSteps(listByHubCount(createFleet({growthPercent: 0, horizon: 6, ...input}, onprem, "2026-12-30")));
 
 describe("the cost by number of regions", () => {
   const options = compare({
@@ -39,7 +39,7 @@ describe("the cost by number of regions", () => {
     ];
     const third = compare({clusters: 90, regions, survive: "region"}).at(-1);
     expect(third?.changes.regions?.map(({share}) => share)).toEqual([0.4, 0.26666667, 0.33333333]);
-    expect(third).toMatchObject({addedRegion: "region-3", regions: [1, 1, 1], meetsRequirements: true});
+    expect(third).toMatchObject({name: "A third region", regions: [1, 1, 1], meetsRequirements: true});
     expect(third?.offer.design.failoverReserve).toBe("spread");
   });
 

@@ -1,0 +1,298 @@
+import {groups, least, sum} from "d3-array";
+import {csvParse} from "d3-dsv";
+import {describe, expect, test} from "vitest";
+import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
+import {buildDecisionMemo} from "../../../../src/lib/analyses/compare/memo.js";
+import {assessDesign} from "../../../../src/lib/analyses/designs/assessment/assess.js";
+import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
+import {type Depth, listOptions} from "../../../../src/lib/analyses/designs/options/list.js";
+import {
+  findFailover,
+  getCurrentOption,
+  type Option,
+  type OptionList
+} from "../../../../src/lib/analyses/designs/options/rows.js";
+import {runSteps} from "../../../../src/lib/analyses/designs/steps.js";
+import {approvePlan} from "../../../../src/lib/analyses/growth/approve.js";
+import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
+import {getDisplayCurrency} from "../../../../src/lib/common/text/currency.js";
+import {formatUsd} from "../../../../src/lib/common/text/format.js";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
+import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {formatLayoutsCsv} from "../../../../src/lib/outputs/layouts.js";
+import {renderLayoutsSvg} from "../../../../src/lib/outputs/layouts-svg.js";
+import {getCatalog} from "../../../sizing-properties/fleets.js";
+import {mutual} from "../../../support/fleet-tables.js";
+import {manufacturer} from "../../../support/geography.js";
+import {inCities} from "../../../support/places.js";
+import {toOption} from "../../../support/priced.js";
+
+const today = "2026-12-29";
+const compare = (input: ScenarioInput, depth: Depth = "short") =>
+  runSteps(listOptions(createFleet(input, getCatalog(input), today), depth));
+const getRow = ({rows}: OptionList, name: string) => rows.find((row) => row.name === name) as Option;
+const listNames = ({rows}: OptionList) => rows.map(({name}) => name);
+const listTcos = ({rows}: OptionList) => rows.map(({name, offer}) => [name, offer.design.tco]);
+const getTco = (input: ScenarioInput) => forecastGrowth(input, getCatalog(input), today).money?.tco;
+
+describe("the Mutual plan", () => {
+  const list = compare(mutual);
+
+  test("has one row per outcome, from the cheapest", () => {
+    expect(list.rows).toMatchObject([
+      {name: "Centralized", isCurrent: true, isRecommended: true, isLowestCost: true, roundTrip: {ms: 97}},
+      {name: "2 hubs with failover", hubs: ["Frankfurt", "Ashburn"], roundTrip: {ms: 19}},
+      {name: "Regional with failover", roundTrip: undefined}
+    ]);
+  });
+
+  test("gets the failover that setting the requirement gives", () => {
+    expect(findFailover(list.rows)?.offer.design.tco).toBe(getTco({...mutual, survive: "region"}));
+  });
+
+  test.each([1, 2])("keeps its list, and gets neither advice nor the label, once row %i is used", (index) => {
+    const row = list.rows[index] as Option;
+    const applied = compare({...mutual, ...row.changes});
+
+    expect(listTcos(applied)).toEqual(listTcos(list));
+    expect(applied.rows.filter(({isRecommended}) => isRecommended)).toEqual([]);
+    expect(getCurrentOption(applied.rows)).toMatchObject({name: row.name, isBest: true});
+    const euros = (option?: Option) => Math.round(0.92 * Number(option?.offer.design.tco));
+    const added = euros(row) - euros(list.rows[index - 1]);
+    expect(getCurrentOption(applied.rows).reason).toContain(`€${added.toLocaleString("en-US")} more than`);
+  });
+
+  test("has every number of hubs and the guide's layout under All layouts", () => {
+    const all = compare(mutual, "all");
+    expect(listNames(all)).toEqual(expect.arrayContaining([...listNames(list), "2 hubs", "Regional", "Hierarchical"]));
+    expect(all.rows.filter(({id}) => list.rows.some((row) => row.id === id))).toEqual(list.rows);
+  });
+
+  test("has the plan first, and labels only once all rows are there", () => {
+    expect(listNames(compare(mutual, "plan"))).toEqual(["Centralized"]);
+    const partial = compare(mutual, "required");
+    expect(partial.advice).toBeUndefined();
+    expect(partial.rows.filter((row) => row.isRecommended || row.isLowestCost)).toEqual([]);
+  });
+});
+
+describe("the recommendation", () => {
+  test("has two hubs if a third only adds cost", () => {
+    const regions = inCities({Warsaw: 0.56, Dallas: 0.23, Frankfurt: 0.11, "Los Angeles": 0.1});
+    const input = {clusters: 1_490, machines: 22_350, ...regions, hosts: "new", survive: "region"} as const;
+    const best = compare({...input, sizedFor: "first-order"}).rows.find(({isRecommended}) => isRecommended);
+    expect(best).toMatchObject({hubs: ["Warsaw", "Dallas"], isLowestCost: true, isCurrent: false});
+  });
+
+  test("stays within 200 ms, and the list shows what a slower link would save", () => {
+    const regions = inCities({"Sao Paulo": 0.52, Dallas: 0.18, Mumbai: 0.14, Toronto: 0.09, Johannesburg: 0.07});
+    const {rows} = compare({clusters: 300, machines: 4_500, provider: "vsphere", hosts: "new", ...regions});
+    expect(rows.find(({isRecommended}) => isRecommended)).toMatchObject({name: "3 hubs", isSlow: false});
+    expect(rows.find(({hubs}) => hubs.length === 2)).toMatchObject({isSlow: true, qualifies: false});
+  });
+
+  test("says what the cheapest row would save", () => {
+    const {rows} = compare(initialExampleScenario);
+    const saving =
+      Math.round(Number(getTco(initialExampleScenario))) -
+      Math.round(Number(getTco({...initialExampleScenario, layout: "multi"})));
+    expect(getCurrentOption(rows).reason).toBe(
+      `It manages every region locally, whereas Centralized would save ${formatUsd(saving)}.`
+    );
+  });
+
+  test("keeps the hubs that the user named, without the label", () => {
+    const current = getCurrentOption(compare(manufacturer).rows);
+    expect(current).toMatchObject({isBest: true, isRecommended: false});
+    expect(current.reason).toMatch(/more than 2 hubs with failover, and shortens the worst round trip/);
+  });
+});
+
+describe("survivors that share a lost region", () => {
+  const findShared = (input: ScenarioInput) =>
+    compare(input).rows.find(({changes}) => changes.placement === "balanced");
+
+  test("give XL region failover with six management clusters, each region at its own hub", () => {
+    expect(findShared(initialExampleScenario)).toMatchObject({
+      name: "Regional with shared failover",
+      regions: [2, 2, 2]
+    });
+  });
+
+  test("are not offered if a takeover would be too slow", () => {
+    const far = {...initialExampleScenario, regionRtt: {"us-west/eu": 250}};
+    expect(findShared(far)).toBeUndefined();
+  });
+});
+
+describe("a budget that no row meets", () => {
+  const hospital: ScenarioInput = {
+    clusters: 12,
+    machines: 90,
+    regions: [
+      {name: "a", share: 0.67},
+      {name: "b", share: 0.33}
+    ],
+    centraliseMetrics: true,
+    objectRetentionDays: 396,
+    hosts: "new",
+    survive: "region",
+    replicateMetrics: true,
+    sizedFor: "first-order"
+  };
+  const totalBudget = Math.ceil(Number(getTco(hospital)));
+
+  test("names the server that breaks it", () => {
+    const {advice, headline} = compare({...hospital, totalBudget, server: ["32x512:7.68TB@28000"]});
+    expect(advice?.budgetFixes[0]).toMatchObject({changes: {server: []}, tco: getTco(hospital)});
+    expect(headline).toBe("To meet your budget, let Headroom choose the servers");
+  });
+
+  test("names the pool that breaks it", () => {
+    const {advice} = compare({...hospital, totalBudget, pools: ["platform=24:16x64"]});
+    expect(advice?.budgetFixes[0]).toMatchObject({changes: {pools: []}, tco: getTco(hospital)});
+  });
+});
+
+describe("1,200 clusters in three regions of AWS", () => {
+  const regions = Object.entries({us: 0.5, eu: 0.3, apac: 0.2}).map(([name, share]) => ({name, share}));
+  // As in a saved plan, apac gets its management cluster only when the fleet needs a third.
+  const input: ScenarioInput = {
+    clusters: 1_200,
+    provider: "aws",
+    regions,
+    lookahead: "first-period",
+    placement: "balanced"
+  };
+  const comparison = compare(input);
+  const {rows} = comparison;
+
+  test("have the plan on screen beside the cheapest design of each outcome", () => {
+    expect(listNames(comparison)).toEqual(expect.arrayContaining(["Centralized", "2 hubs", "Regional"]));
+    expect(rows.filter(({isLowestCost}) => isLowestCost)).toEqual([least(rows, ({offer}) => offer.design.tco)]);
+    expect(rows.filter(({changes}) => "commitment" in changes)).toEqual([]);
+  });
+
+  test("keep the other rows' prices whichever row is used", () => {
+    const others = listTcos({...comparison, rows: rows.filter(({isCurrent}) => !isCurrent)});
+    for (const {changes} of rows)
+      expect(listTcos(compare({...input, ...changes}))).toEqual(expect.arrayContaining(others));
+  });
+
+  test("show the worst of every region, and what failover buys", () => {
+    // The management cluster in eu also manages the 20% in apac.
+    expect(getCurrentOption(rows).regionFailure).toMatchObject({down: 600, unmanaged: 240});
+    expect(rows.map(({regionFailure}) => regionFailure.isCovered)).toEqual(rows.map(({level}) => level === "region"));
+  });
+
+  test("say how many workload clusters a layout moves", () => {
+    const {verdict, offer} = getCurrentOption(rows);
+    expect(offer.design.movedClusters).toBeGreaterThanOrEqual(240);
+    expect(verdict).toContain(String(offer.design.movedClusters));
+  });
+
+  test("have a memo that requests the TCO on AWS, and takes the price of failover from the table", () => {
+    const catalog = getCatalog(input);
+    const memo = buildDecisionMemo(
+      [{letter: "a", name: "", ...toOption(plan(input, catalog)), catalog}],
+      catalog,
+      new Date(today),
+      0,
+      comparison
+    );
+
+    expect(memo.decision).toContain(formatUsd(getCurrentOption(rows).offer.design.tco));
+    expect(memo.decision).toContain("AWS");
+    expect(memo.risks.join()).toContain(findFailover(rows)?.offer.price);
+    expect([memo.decision, ...memo.warnings, ...memo.risks].join()).not.toMatch(
+      /accounts|quota|Machine objects|xlarge/
+    );
+  });
+
+  test("export tiers that add up to the TCO in the display currency", () => {
+    const euro = getDisplayCurrency({currency: {EUR: 0.92}});
+    const records = csvParse(formatLayoutsCsv(comparison, euro));
+    const expected = rows.map(({offer}) => Math.round(0.92 * offer.design.tco));
+
+    expect(records.map((record) => Number(record["3-year TCO (EUR)"]))).toEqual(expected);
+    expect(
+      records.map((record) => sum(records.columns, (name) => (name.startsWith("TCO:") ? Number(record[name]) : 0)))
+    ).toEqual(expected);
+    for (const amount of expected)
+      expect(
+        renderLayoutsSvg(comparison, euro, {
+          risk: undefined,
+          excludedCosts: [],
+          missingLicenses: "",
+          hasDepreciation: false
+        })
+      ).toContain(`€${amount.toLocaleString("en-US")}`);
+  });
+});
+
+describe("the layout table", () => {
+  const small = {clusters: 60, horizon: 6};
+
+  test("compares one management cluster, several, and several with failover in one region", () => {
+    expect(listNames(compare(small))).toEqual(["Single", "Several with failover"]);
+    expect(compare(small, "all").rows).toMatchObject([
+      {regions: [1], isCurrent: true},
+      {regions: [2], offer: {design: {failoverReserve: "none"}}},
+      {regions: [2], clusterFailure: {isCovered: true}}
+    ]);
+  });
+
+  test("has no Hierarchical row for XL, whose fleet controller makes it the same as Regional", () => {
+    expect(listNames(compare({...initialExampleScenario, horizon: 2}, "all"))).not.toContain("Hierarchical");
+  });
+
+  test("has the Sharded layout under All layouts once the controllers need a second shard", () => {
+    const input = {clusters: 900, machines: 9_000, horizon: 2};
+    expect(listNames(compare(input))).not.toContain("Sharded");
+    expect(listNames(compare(input, "all"))).toContain("Sharded");
+  });
+
+  test("shows that XL with failover survives the region of its global tier", () => {
+    expect(findFailover(compare({...initialExampleScenario, horizon: 2}).rows)?.regionFailure.isCovered).toBe(true);
+  });
+
+  test("counts moving the running clusters as a trade-off", () => {
+    const fleet = {...small, regions: createEqualRegions(2)};
+    const approved = {...fleet, ...approvePlan(forecastGrowth(fleet, getCatalog(fleet), today))};
+    expect(getRow(compare(approved), "Regional").offer.design.tradeOff).toContain("30 workload clusters");
+  });
+
+  test("keeps a number of hubs that cannot be used under All layouts, without a label", () => {
+    const central = getRow(
+      compare({...small, regions: createEqualRegions(2), residency: ["region-2"]}, "all"),
+      "Centralized"
+    );
+    expect(central).toMatchObject({meetsRequirements: false, isLowestCost: false});
+    expect(central.verdict).toContain("region-2");
+  });
+
+  test("does not label a layout that drops the required failover", () => {
+    const {rows} = compare({...small, regions: createEqualRegions(2), survive: "region"});
+    expect(rows.filter((row) => row.meetsRequirements || row.isLowestCost)).toMatchObject([
+      {level: "region", isCurrent: true}
+    ]);
+  });
+
+  test("raises the count for a requirement, and tells the two counts apart", () => {
+    const {rows} = compare({...small, maxBlastRadius: 25});
+    expect(rows.filter(({level, meetsRequirements}) => meetsRequirements && level === "none")).toMatchObject([
+      {regions: [4], isRecommended: true}
+    ]);
+  });
+
+  test("divides the TCO of a steady fleet as its BOM divides the monthly cost", () => {
+    const input = {clusters: 200, provider: "aws", etcdNodes: "own", clustersPercent: 0, horizon: 12} as const;
+    const {tcoParts} = assessDesign(input, getCatalog(input), today);
+    const {lines} = buildBom(plan(input, getCatalog(input)));
+
+    for (const [tier, inTier] of groups(lines, ({tier}) => tier))
+      expect(tcoParts[tier ?? "other"]).toBeCloseTo(12 * sum(inTier, ({amortized}) => amortized), 0);
+  });
+});

@@ -1,0 +1,87 @@
+// Reads the list of options on the three pages that show it, and acts on its advice.
+
+import type {Page} from "playwright-core";
+import {describe, expect, inject, test} from "vitest";
+import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
+import {formatScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
+import {initialExampleScenario} from "../../src/lib/inputs/scenario/scale-tiers.js";
+import {referenceCases} from "../answers/cases.js";
+import {mutual} from "../support/fleet-tables.js";
+import {catalog} from "../support/library.js";
+import {goTo, readText, settingsInAddress, visit} from "./browser.js";
+import {open} from "./page-load.js";
+import {revealSection, waitForCurrentResults} from "./rendering.js";
+
+const toQuery = (input: ScenarioInput) => formatScenarioQuery(input, catalog);
+
+/** Returns each row's name, labels and TCO, and the sentence beside the best row. */
+async function readList(page: Page): Promise<string[][]> {
+  await page.locator(".layouts .row-note > td > :not([aria-busy=true])").waitFor({timeout: 60_000});
+  return page
+    .locator(".layouts tbody tr")
+    .evaluateAll((rows) =>
+      rows.map((row) =>
+        Array.from(
+          row.querySelectorAll("th b, th .met, [data-label$=TCO] b, td[colspan]"),
+          (cell) => cell.textContent ?? ""
+        )
+      )
+    );
+}
+
+test.each(Object.entries(referenceCases))(
+  "the %s has one list on the Overview, Layouts and the memo",
+  async (_, draw) => {
+    const query = toQuery(draw().input);
+    const {page, problems} = await visit(query);
+    await revealSection(page, "layouts");
+    const overview = await readList(page);
+    expect(overview.length).toBeGreaterThan(2);
+
+    for (const name of ["layouts", "memo"]) {
+      // Each page must calculate its own list.
+      await page.addInitScript(() => sessionStorage.clear());
+      await open(page, `${inject("site")}pages/${name}${query}`);
+      expect(await readList(page), name).toEqual(overview);
+    }
+    expect(problems).toEqual([]);
+  },
+  180_000
+);
+
+describe("the Mutual plan", () => {
+  test("gets the cheapest failover from its memo, and then neither advice nor a label", async () => {
+    const {page, problems} = await visit(`pages/memo${toQuery(mutual)}`);
+    const [, , cheapest = []] = await readList(page);
+    await waitForCurrentResults(page);
+    expect(await readText(page, ".memo")).not.toMatch(/Biggest risk|must wait|Waits/);
+
+    await page.getByRole("button", {name: "Add failover"}).click();
+    await page.locator(".layouts .chosen", {hasText: "2 hubs with failover"}).waitFor();
+    await waitForCurrentResults(page);
+    expect(await readText(page, ".key-figures")).toContain(cheapest.at(-1));
+    expect(await readText(page, ".memo")).not.toMatch(/Headroom recommends|Recommended/);
+    expect(problems).toEqual([]);
+  });
+
+  test("has no warning in its failure table, which links to the hosts that a restore needs", async () => {
+    const {page, problems} = await visit(`pages/layouts${toQuery(mutual)}`);
+    await revealSection(page, "failures");
+    expect(await page.locator("#failures :is(.warning, .finding)").count()).toBe(0);
+
+    await page.getByRole("button", {name: "Enter your hosts"}).click();
+    await page.waitForURL(/pages\/orders/);
+    expect(problems).toEqual([]);
+  });
+});
+
+test("a shared failover is recommended on the Overview, and ends with the requirement", async () => {
+  const {page, problems} = await visit(toQuery({...initialExampleScenario, survive: "region"}));
+  await page.getByRole("button", {name: "Switch to Regional with shared failover"}).click({timeout: 60_000});
+  await expect.poll(() => settingsInAddress(page).placement).toBe("balanced");
+
+  await goTo(page, "Layouts");
+  await page.locator("#requirements").getByLabel("Survive the loss of").selectOption("none");
+  await expect.poll(() => settingsInAddress(page).placement).toBeUndefined();
+  expect(problems).toEqual([]);
+}, 120_000);
