@@ -24,7 +24,13 @@ const ABSENT_FIELDS = new Set([
   "savings.changes.scaleOutAt",
   // A plan without a failover requirement is offered one, instead of a reserve.
   "designs.changes.failoverReserve",
-  "designs.scenario.failoverReserve"
+  "designs.scenario.failoverReserve",
+  // A count and a compact topology are ways to save, and a layout names its hubs instead of a longest round trip.
+  ...["minManagementClusters", "managementTopology", "maxRttMs"].flatMap((key) => [
+    `designs.changes.${key}`,
+    `designs.scenario.${key}`
+  ]),
+  "advice.changes.maxRttMs"
 ]);
 
 function readRecording(name: string): RecordedCommand[] {

@@ -171,7 +171,7 @@ const placeholders = {
     "policy: the plan is infeasible or exceeds a hard limit, a soft limit or --policy-cap.",
     "All three also fail if the fleet has outgrown the hardware of an approved plan. In grow and compare, they fail from the deadline of its next order.",
     "quota: the plan exceeds --quota or a default provider quota. Quotas that cannot be checked are reported but do not cause a failure.",
-    "requirements: the plan misses --survive, --rto-minutes, --max-blast-radius, --budget or --total-budget.",
+    "requirements: in any month, the plan misses --survive, --rto-minutes, --max-blast-radius, --max-rtt-ms, --budget or --total-budget.",
     '"cost>50000": the amortized monthly cost exceeds $50,000.'
   ].join("\n"),
   ranges: [

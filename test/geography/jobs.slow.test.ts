@@ -75,8 +75,8 @@ describe("a satellite link", () => {
   });
 
   test("has a remedy that names the hub that it adds", async () => {
-    const risk = await openPlan({...mines, managedFrom: [], regionRtt: {"Perth/Lima": 600}}, today).ask("headlineRisk");
-    expect(risk?.remedy?.label).toMatch(/^Add management clusters in Lima/);
+    const {risk} = await openPlan({...mines, managedFrom: [], regionRtt: {"Perth/Lima": 600}}, today).ask("caveats");
+    expect(risk?.remedy?.label).toMatch(/^Switch to .* hubs in .*Lima/);
   });
 });
 

@@ -59,7 +59,7 @@ test("a well-placed fleet gets no offer", () => {
 test("the remedy for a slow link is the fewest hubs, not one in each region", async () => {
   const flags = "plan --clusters 200 --regions Frankfurt,London,Singapore,Sydney,Melbourne --format table";
   const [, remedy = ""] = /Remedy:.*? Add (.*?)\.\n/s.exec(await commandOutput(flags)) ?? [];
-  expect(remedy.replace(/\s+/g, " ")).toBe("--max-rtt-ms 200");
+  expect(remedy.replace(/\s+/g, " ")).toBe("--layout regional --management-regions 2");
 
   const remedied = await commandOutput(`${flags} ${remedy.replace(/\s+/g, " ")}`);
   expect(remedied.match(/^mc\d/gm)).toHaveLength(2);

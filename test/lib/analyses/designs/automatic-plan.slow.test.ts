@@ -90,12 +90,13 @@ describe("a cheaper design that gives something up", () => {
       horizon: 12
     } as const;
     const {designs} = searchDesigns(input, getCatalog(input), TODAY);
-    const hubs = designs.filter(({changes}) => changes.hybridManagement === "hub");
+    const hubs = designs.filter(({changes}) => changes.hybridManagement === "hub" && !changes.survive);
 
     const tcos = ["dc1", "eastus"].map((globalRegion) =>
       Number(getTco({...input, hybridManagement: "hub", globalRegion}))
     );
     expect(hubs).toMatchObject([{tco: Math.min(...tcos), isRecommended: false}]);
+    expect(designs[0]).toMatchObject({isCurrent: true, isRecommended: true});
   });
 });
 

@@ -249,7 +249,7 @@ describe("the layout table", () => {
   });
 
   test("has the Sharded layout under All layouts once the controllers need a second shard", () => {
-    const input = {clusters: 900, machines: 9_000, horizon: 2};
+    const input = {clusters: 1_000, machines: 20_000, provider: "aws", platform: "cluster-api", horizon: 2} as const;
     expect(listNames(compare(input))).not.toContain("Sharded");
     expect(listNames(compare(input, "all"))).toContain("Sharded");
   });
@@ -261,7 +261,7 @@ describe("the layout table", () => {
   test("counts moving the running clusters as a trade-off", () => {
     const fleet = {...small, regions: createEqualRegions(2)};
     const approved = {...fleet, ...approvePlan(forecastGrowth(fleet, getCatalog(fleet), today))};
-    expect(getRow(compare(approved), "Regional").offer.design.tradeOff).toContain("30 workload clusters");
+    expect(getRow(compare(approved, "all"), "Regional").offer.design.tradeOff).toContain("30 workload clusters");
   });
 
   test("keeps a number of hubs that cannot be used under All layouts, without a label", () => {
@@ -280,9 +280,9 @@ describe("the layout table", () => {
     ]);
   });
 
-  test("raises the count for a requirement, and tells the two counts apart", () => {
+  test("raises the count for a requirement", () => {
     const {rows} = compare({...small, maxBlastRadius: 25});
-    expect(rows.filter(({level, meetsRequirements}) => meetsRequirements && level === "none")).toMatchObject([
+    expect(rows.filter(({meetsRequirements}) => meetsRequirements)).toMatchObject([
       {regions: [4], isRecommended: true}
     ]);
   });

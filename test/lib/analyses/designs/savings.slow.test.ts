@@ -79,7 +79,7 @@ describe("ways to save for a small fleet", () => {
   test("include one management cluster instead of two, with its larger blast radius", () => {
     const [saving] = buildDesignReport({clusters: 60, managementClusters: 2}, onprem, TODAY).savings;
     expect(saving).toMatchObject({id: "design", changes: {managementClusters: "auto"}});
-    expect(saving?.note).toContain("blast radius 100% instead of 50%");
+    expect(saving?.note).toContain("Blast radius 100% instead of 50%");
   });
 });
 

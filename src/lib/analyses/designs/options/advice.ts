@@ -4,6 +4,7 @@ import {least, sort} from "d3-array";
 import {formatUsdInCurrency, getDisplayCurrency} from "../../../common/text/currency.js";
 import {formatPercent} from "../../../common/text/format.js";
 import {formatMessage, type MessageKey} from "../../../inputs/catalog/messages.js";
+import {getRegionProvider} from "../../../inputs/scenario/region-providers.js";
 import {getMaxRttMs} from "../../../model/base/round-trips.js";
 import {keepsLoadRule} from "../../../model/placement/rule.js";
 import {hasRequirements} from "../assessment/requirements.js";
@@ -39,6 +40,10 @@ export function findBest(current: Outcome, outcomes: readonly Outcome[], fleet: 
 const keepsNamedHubs = ({hubs}: Outcome, {scenario}: Fleet): boolean =>
   scenario.hubs.every((hub) => hubs.includes(hub));
 
+/** A provider of a hybrid fleet that has no hub depends on another one. */
+const countProviders = ({hubs}: Outcome, {scenario}: Fleet): number =>
+  new Set(hubs.map((hub) => getRegionProvider(hub, scenario))).size;
+
 const hasController = ({design}: Outcome): boolean => Boolean(design.tcoParts.fleet);
 
 /** Nobody asked for the blast radius of an automatic count, so another design may exceed it by this factor. */
@@ -47,6 +52,7 @@ const BLAST_RADIUS_FACTOR = 1.5;
 /** Returns whether a design keeps the blast radius of the plan on screen, and what the user chose or may be running. */
 function keepsChoices(other: Outcome, current: Outcome, fleet: Fleet): boolean {
   const {scenario, planToday} = fleet;
+  if (countProviders(other, fleet) < countProviders(current, fleet)) return false;
   if (hasAutomaticLayout(scenario)) return other.design.blastRadius <= BLAST_RADIUS_FACTOR * current.design.blastRadius;
 
   const isKept = keepsLoadRule(scenario) || scenario.keptPlacement.length > 0;
@@ -72,6 +78,7 @@ function describeGain(a: Outcome, b: Outcome, fleet: Fleet): string {
     !b.keepsLevel && text("meets"),
     isNearer(a, b) && text("nearer", {isLocal, ms: a.ms, otherMs: b.ms, maxMs: b.reach === "slow" && maxMs}),
     !keepsNamedHubs(b, fleet) && keepsNamedHubs(a, fleet) && text("hubs"),
+    countProviders(a, fleet) > countProviders(b, fleet) && text("providers"),
     hasSmallerBlastRadius(a, b) &&
       text("blast-radius", {share: formatPercent(a.design.blastRadius), other: formatPercent(b.design.blastRadius)}),
     b.hasSlowTakeover && !a.hasSlowTakeover && !survivesMore && a.level !== "none" && text("takeover", {maxMs}),

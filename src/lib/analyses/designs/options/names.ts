@@ -56,7 +56,7 @@ const qualifiers: readonly ((row: Option) => string)[] = [
   ({hubs}) => formatTruncatedList(hubs),
   ({offer}) => `${formatCount(offer.design.finalManagementClusters, "management clusters")} at the horizon`,
   ({offer}) => (offer.design.failoverReserve === "standby" ? "standby" : "spread reserve"),
-  ({isCurrent, id}) => (isCurrent ? "your settings" : id.startsWith("offer-") ? "reassigned" : "automatic")
+  ({isCurrent, id}) => (isCurrent ? "your settings" : id.startsWith("offer-") ? "reassigned" : "")
 ];
 
 /**
@@ -72,10 +72,10 @@ export function separateNames(rows: readonly Option[], named: readonly Option[] 
     if (alike.length < 2) continue;
     const taken = new Set(named.map(({name}) => name));
     for (const row of alike.filter((each) => rows.includes(each))) {
+      const qualified = (qualifier: string) => (qualifier ? `${base} (${qualifier})` : base);
       const isTelling = (qualify: (typeof qualifiers)[number]) =>
-        !taken.has(`${base} (${qualify(row)})`) &&
-        alike.every((other) => other === row || qualify(other) !== qualify(row));
-      const name = `${base} (${qualifiers.find(isTelling)?.(row) ?? `variant ${alike.indexOf(row) + 1}`})`;
+        !taken.has(qualified(qualify(row))) && alike.every((other) => other === row || qualify(other) !== qualify(row));
+      const name = qualified(qualifiers.find(isTelling)?.(row) ?? `variant ${alike.indexOf(row) + 1}`);
       names.set(row, name);
       taken.add(name);
     }
