@@ -136,7 +136,7 @@ const designBudgets: Readonly<Record<WorkloadName, number>> = {
   "slider step": 4,
   "forecast with its capacity": 70,
   Overview: 260 + DESIGNS_PER_FORECAST, // The offer to keep a pool's node size has a forecast of its own.
-  Layouts: 200,
+  Layouts: 130,
   Cost: 170,
   "Scale map cell": 3.5,
   "growth path": 180
@@ -152,15 +152,7 @@ export function getDesignBudget(work: WorkloadName, {input, today}: DatedPlan): 
   if (input.approved && work === "slider step") return 11;
   // The capacity of each order takes a search, and the approved Bank has a third order at some stops.
   if (input.approved && work === "forecast with its capacity") return 75;
-  // A reserve for three hubs is sized for the loss of each, in every design that the search tries.
-  const hasThreeReserves = input.survive === "region" && input.hubs?.length === 3;
-  if (hasThreeReserves && work === "Overview") return 360;
-  if (hasThreeReserves && work === "Layouts") return 470;
-
-  // The layout table shows one forecast per number of hubs, and the break-even WAN price needs two more.
-  const {length: regions} = input.regions ?? [];
-  const shownDesigns = (regions > 1 ? regions + 2 : 0) * DESIGNS_PER_FORECAST;
-  if (work === "Layouts") return (input.approved ? 380 : designBudgets.Layouts) + shownDesigns;
+  if (input.approved && work === "Layouts") return 170;
   if (input.survive === "region" && resolvePriceBookId(input) !== "onprem" && work === "Cost") return 350;
   return designBudgets[work];
 }
