@@ -173,8 +173,7 @@ describe("a hosting provider's control planes on Hetzner", () => {
 
   test("get no failover design, because none would survive", async () => {
     const {designs}: DesignReport = JSON.parse((await plan.run("designs --format json")).output);
-    expect(designs.length).toBeGreaterThan(1);
-    expect(designs.filter(({meetsRequirements}) => !meetsRequirements)).toEqual([]);
+    expect(designs).toMatchObject([{failoverReserve: "none", meetsRequirements: true}]);
   });
 
   test("are not the lowest-cost design if another costs slightly less", async () => {
@@ -185,7 +184,7 @@ describe("a hosting provider's control planes on Hetzner", () => {
     expect(saving).toBeLessThan(0.01);
 
     const {headline, designs}: DesignReport = JSON.parse((await two.run("designs --format json")).output);
-    expect(headline).toBe("This plan is the recommended design");
+    expect(headline).toBe("No other design is better in every way");
     expect(designs.find(({isLowestCost}) => isLowestCost)?.tco).toBe(one.forecast().money?.tco);
   });
 

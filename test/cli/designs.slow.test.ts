@@ -33,9 +33,8 @@ describe("headroom designs", () => {
 describe("--fail-on requirements", () => {
   const growing = "--clusters 100 --to 900 --by 2028-12 --rto-minutes 90 --fail-on requirements";
 
-  test("checks today's fleet in plan, and every month in grow", async () => {
-    expect((await commandLine(`plan ${growing}`)).over).toBe("");
-    expect((await commandLine(`grow ${growing}`)).over).toMatch(
+  test.each(["plan", "grow"])("checks every month in %s", async (command) => {
+    expect((await commandLine(`${command} ${growing}`)).over).toMatch(
       /^check failed: rto-minutes: misses the RTO of 90 min from \w+ 202\d/
     );
   });

@@ -33,10 +33,8 @@ describe.each([
     expect(csv.map(({flags}) => flags?.replace(/^'/, ""))).toEqual(rows.slice(0, csv.length).map(({flags}) => flags));
   });
 
-  const measureLayoutTable = async () => (await run(`layouts ${fleet}`)).indexOf("Add --details");
-
   test("the flags of each layout give the TCO that it shows", async () => {
-    const [table = "", list = ""] = (await run(`layouts ${fleet}`)).split(/^Layouts and flags to add:$/m);
+    const [table = "", list = ""] = (await run(`layouts ${fleet} --details`)).split(/^Layouts and flags to add:$/m);
     const entries =
       list
         .split("\n\n")[0]
@@ -59,7 +57,8 @@ describe.each([
     );
     const expected = [advice.changes ?? [], alternatives].flat();
 
-    const printed = findFlags((await run(`layouts ${fleet} --details`)).slice(await measureLayoutTable()));
+    const [, afterTable = ""] = (await run(`layouts ${fleet} --details`)).split(/^Notes:$/m);
+    const printed = findFlags(afterTable);
     expect(printed).toHaveLength(expected.length);
     for (const [index, flags] of printed.entries())
       expect((await readJson(`plan ${fleet} ${flags}`)).scenario, flags).toMatchObject(expected[index]);

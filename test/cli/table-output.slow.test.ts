@@ -51,9 +51,9 @@ describe("other reports fit in 100 columns", () => {
 describe("plan --format table", () => {
   const titles = (text: string) => [...text.matchAll(/\n\n([A-Z][\w ]*\w).*:$/gm)].map(([, title]) => title);
 
-  test("shows the BOM, cost, risk, next order and warnings after the headline", async () => {
+  test("shows the BOM, cost, next order and warnings after the headline", async () => {
     const text = await commandOutput("plan --format table --clusters 300 --provider aws --horizon 1");
-    expect(titles(text)).toEqual(["Bill of materials", "Cost", "Biggest risk", "Next order", "Warnings"]);
+    expect(titles(text)).toEqual(["Bill of materials", "Cost", "Next order", "Warnings"]);
     expect(text.trimEnd().split("\n").at(-2)).toContain("--details");
   });
 

@@ -7,6 +7,7 @@ import {describe, expect, test} from "vitest";
 import {buildArchitectureDiagram} from "../../src/lib/analyses/bom/architecture.js";
 import {buildBom} from "../../src/lib/analyses/bom/bom.js";
 import {buildDecisionMemo} from "../../src/lib/analyses/compare/memo.js";
+import {stateBiggestRisk} from "../../src/lib/analyses/decision/caveats.js";
 import {summarizeLargestFailures} from "../../src/lib/analyses/failure/largest.js";
 import {computePoolOutlook} from "../../src/lib/analyses/queries/pool-outlook.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
@@ -75,8 +76,10 @@ describe("a satellite link", () => {
   });
 
   test("has a remedy that names the hub that it adds", async () => {
-    const {risk} = await openPlan({...mines, managedFrom: [], regionRtt: {"Perth/Lima": 600}}, today).ask("caveats");
-    expect(risk?.remedy?.label).toMatch(/^Switch to .* hubs in .*Lima/);
+    const input = {...mines, managedFrom: [], regionRtt: {"Perth/Lima": 600}};
+    expect(stateBiggestRisk(openPlan(input, today).forecast())?.remedy?.label).toMatch(
+      /^Switch to 3 hubs .* and Lima$/
+    );
   });
 });
 

@@ -460,11 +460,11 @@ function renderStatusTag(state: "down" | "unmanaged"): HTMLElement {
 
 function describeBlastRadius(blastRadius: RegionBlastRadius | undefined): ElementChild {
   if (!blastRadius) return el("small", "", "Click a region to see its blast radius.");
-  const {region, down, unmanaged, share, losesGlobalTier, losesMetricsHistory} = blastRadius;
+  const {region, down, unmanaged, share, failsOver, losesGlobalTier, losesMetricsHistory} = blastRadius;
   return [
     el("b", "", `If ${region} fails: `),
     `${formatCount(down, "clusters")} down`,
-    unmanaged > 0 && `, ${formatNumber(unmanaged)} running but unmanaged`,
+    unmanaged > 0 && `, ${formatNumber(unmanaged)} running but unmanaged${failsOver ? " until the failover" : ""}`,
     ` (${unmanaged > 0 ? "together " : ""}${formatPercent(share)} of the fleet).`,
     losesGlobalTier && ` The global tier is also down${losesMetricsHistory ? ", with all metrics history" : ""}.`
   ];

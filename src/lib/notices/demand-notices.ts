@@ -409,7 +409,7 @@ export const estimatesSeriesCount = ({centraliseMetrics, seriesPerCluster}: Plan
   centraliseMetrics && seriesPerCluster === "auto";
 
 /** Warns that the metric series per cluster are only an estimate, and gives the range that simulations sample. */
-function checkSeriesEstimate({scenario, totals, demand}: PlanWithoutNotices, catalog: Catalog) {
+function checkSeriesEstimate({scenario, bill, demand}: PlanWithoutNotices, catalog: Catalog) {
   if (!estimatesSeriesCount(scenario)) return undefined;
   const formatLargest = (key: "prometheusMemoryGB" | "prometheusDiskGB") =>
     formatToAboutThreeDigits(
@@ -421,7 +421,9 @@ function checkSeriesEstimate({scenario, totals, demand}: PlanWithoutNotices, cat
     query: formatSeriesCountQuery(scenario),
     memoryGB: formatLargest("prometheusMemoryGB"),
     diskGB: formatLargest("prometheusDiskGB"),
-    stored: formatToAboutThreeDigits(roundUpQuantity(toNumberBranchingOnSamples(totals.objectTB.plan)))
+    stored: formatToAboutThreeDigits(
+      sum(bill, ({objectTB}) => (objectTB ? roundUpQuantity(toNumberBranchingOnSamples(objectTB.plan)) : 0))
+    )
   });
 }
 

@@ -49,7 +49,7 @@ export function describeVmManagers({scenario, vmManagers = []}: Plan): string {
   const sizes = groups(vmManagers, describeVmManagerSize).map(([size, managers]) => {
     return `${count(managers)} × ${size}${scenario.regions.length > 1 ? `, with ${locateVmManagers(managers)}` : ""}`;
   });
-  return `${first.name} (${pricesVmManagers(scenario) ? "included in the cost" : "not priced"}): ${sizes.join("; ")}.`;
+  return `${first.name} (${pricesVmManagers(scenario) ? "included in the cost" : "not in the cost"}): ${sizes.join("; ")}.`;
 }
 
 /** Lists the instances that are neither BOM lines nor the prerequisite of one management cluster. */

@@ -249,7 +249,7 @@ describe("the layout table", () => {
   });
 
   test("has the Sharded layout under All layouts once the controllers need a second shard", () => {
-    const input = {clusters: 1_000, machines: 20_000, provider: "aws", platform: "cluster-api", horizon: 2} as const;
+    const input = {clusters: 1_500, machines: 9_000, provider: "vsphere", platform: "cluster-api", horizon: 2} as const;
     expect(listNames(compare(input))).not.toContain("Sharded");
     expect(listNames(compare(input, "all"))).toContain("Sharded");
   });

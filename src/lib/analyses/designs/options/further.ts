@@ -39,7 +39,10 @@ function listOtherLayouts(fleet: Fleet): [id: string, changes: ScenarioInput][] 
 
   const base = resetLayout("none", scenario);
   const {length: regions} = scenario.regions;
-  const layouts: [string, ScenarioInput][] = [["sharded", {...base, layout: "sharded"}]];
+  // Sharding changes nothing until the controllers need a second shard.
+  const sharded = {...base, layout: "sharded"} as const;
+  const hasShards = isValid(sharded, fleet) && planPeak(sharded).management.shards > 1;
+  const layouts: [string, ScenarioInput][] = hasShards ? [["sharded", sharded]] : [];
   if (regions === 1) {
     const fewest = planToday(base).management.environments?.length ?? 1;
     layouts.push(["several", {...base, minManagementClusters: fewest + 1}]);
