@@ -21,12 +21,13 @@ import {type PriceBookId, priceBookIds} from "./lib/inputs/catalog/price-books.j
 import type {Catalog} from "./lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "./lib/inputs/scenario/fields.js";
 import {parseScenarioFile, parseScenarioObject} from "./lib/inputs/scenario/file.js";
+import {withVersion} from "./lib/inputs/scenario/file-version.js";
 import type {ScenarioWithAlternatives} from "./lib/inputs/scenario/link.js";
 import {withoutFleetSize} from "./lib/inputs/scenario/machine-ratio.js";
 import {omitResult} from "./lib/inputs/scenario/saved-result.js";
 import {newPlanSettings} from "./lib/inputs/scenario/scale-tiers.js";
 import {completeScenario, type FieldValidationError, resolvePriceBookIds} from "./lib/inputs/scenario/scenario.js";
-import {keepLastSpelling} from "./lib/inputs/scenario/short-forms.js";
+import {addAliases, keepLastSpelling} from "./lib/inputs/scenario/short-forms.js";
 import type {Explanation} from "./lib/model/base/explanation.js";
 import {isOverridablePrice} from "./lib/model/cost/pricing.js";
 import {findFieldThatSpecifiesGrowth} from "./lib/model/fleet/projection.js";
@@ -133,8 +134,8 @@ export interface PlanRisk {
 }
 
 /**
- * Validates a scenario of unknown type, and returns its settings for the other functions. A saved file keeps the
- * defaults of the release that wrote it, its management clusters and their regions.
+ * Validates a scenario of unknown type, and returns its settings and their `version` for the other functions. A saved
+ * file keeps the defaults of the release that wrote it, its management clusters and their regions.
  *
  * @param content A scenario or a plan, as an object or as JSON text.
  * @throws Error if an input is invalid. The message names the field and the values it accepts.
@@ -142,8 +143,12 @@ export interface PlanRisk {
  * bom(parseScenario(readFileSync("fleet.json", "utf8")));
  */
 export function parseScenario(content: unknown): ScenarioInput {
+  return addAliases(structuredClone(withVersion(readSettings(content))));
+}
+
+function readSettings(content: unknown): ScenarioInput {
   const parsed = parseContent(content);
-  if (!parsed.input.saved && !parsed.earlierRelease) return structuredClone(parsed.input);
+  if (!parsed.input.saved && !parsed.earlierRelease) return parsed.input;
 
   const {managementClusters, minManagementClusters, lockedCounts, placement, keptPlacement} = openScenario(
     source,
@@ -151,14 +156,14 @@ export function parseScenario(content: unknown): ScenarioInput {
     {}
   ).input;
   const {legacyCount: _, ...settings} = omitResult(parsed.input);
-  return structuredClone({
+  return {
     ...settings,
     ...(managementClusters && {managementClusters}),
     ...(minManagementClusters && {minManagementClusters}),
     ...(lockedCounts && {lockedCounts}),
     ...(placement && {placement}),
     ...(keptPlacement && {keptPlacement})
-  });
+  };
 }
 
 /**
@@ -174,7 +179,7 @@ export function parseFleet(text: string, options: FleetOptions = {}): ParsedFlee
   if (typeof text !== "string") throw new Error('a fleet list must be text, such as "Cluster,Nodes\\nshop,12"');
   const choices = formatColumnChoices(options.columns ?? {});
   const columns = choices ? withErrorPrefix("options.columns", () => parseColumnMapping(choices)) : {};
-  const earlier = options.scenario ? parseScenario(options.scenario) : newPlanSettings;
+  const earlier = options.scenario ? readSettings(options.scenario) : newPlanSettings;
 
   const {input, notes, fleet, layout} = withErrorPrefix("fleet list:", () =>
     importScenarioFieldFromFile("classes", {text, notes: []}, listTables, {
@@ -189,7 +194,8 @@ export function parseFleet(text: string, options: FleetOptions = {}): ParsedFlee
   if (unknown) throw new Error(`options.columns must use the list's headings, got ${JSON.stringify(unknown)}`);
 
   const {machinesPerCluster: _, ...settings} = withoutFleetSize(earlier);
-  return structuredClone({scenario: {...settings, ...input}, notes, warnings: fleet?.warnings ?? []});
+  const scenario = addAliases(structuredClone(withVersion({...settings, ...input})));
+  return {scenario, notes: [...notes], warnings: [...(fleet?.warnings ?? [])]};
 }
 
 function parseContent(content: unknown): ScenarioWithAlternatives {

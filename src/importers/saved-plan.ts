@@ -99,6 +99,8 @@ const planSchema = z.object({
         ownedId: text.optional(),
         hosts: amount,
         drives: amount.default({plan: 0}),
+        drivesPerSet: z.number().optional(),
+        reserve: z.number().optional(),
         used: z.number()
       })
     ),
@@ -327,12 +329,14 @@ function recordHosts(saved: SavedPlan, assets: readonly ServerOrCloudCommitment[
     sum(assets, (asset) => (asset.family === family && asset.region === region ? asset.units : 0));
   const objectTB = readFirstOrder(saved, "order", /([\d,.]+) TB of object storage/);
   if (saved.cost.hosts.length)
-    return saved.cost.hosts.map(({region, server, ownedId}, index) => ({
+    return saved.cost.hosts.map(({region, server, ownedId, drivesPerSet, reserve = 1}, index) => ({
       kind: "servers",
       region,
       model: server,
       count: sum(assets, ({kind, units}) => (kind === getHardwareKind("hosts", region, server) ? units : 0)),
       withDrives: ownedId ? 0 : count("drives", region),
+      ...(drivesPerSet && !ownedId && count("drives", region) > 0 && {drivesPerSet}),
+      ...(reserve > 1 && {spares: reserve}),
       ...(index === 0 && objectTB > 0 && {objectTB})
     }));
 

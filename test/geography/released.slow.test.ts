@@ -86,6 +86,10 @@ describe("a plan from release 0.10.0", () => {
     expect(listRegions(parse({...file, currency: {CHF: 0.85}}))).toEqual(regions);
   });
 
+  test.each(plans)("keeps them as the scenario of a plan: $flags", ({scenario = {}, regions}) => {
+    expect(listRegions(parse(scenario))).toEqual(regions);
+  });
+
   test.each(plans)("keeps them in an approval or a lock: $flags", (saved) => {
     const parsed = parse(saved.approved ?? saved.locked ?? {});
     for (const today of [TODAY, "2028-01-04"])

@@ -4,6 +4,7 @@ import {tsvParseRows} from "d3-dsv";
 import {isSameData} from "../../lib/common/engine/memoize-by-value.js";
 import type {Scenario} from "../../lib/inputs/scenario/fields.js";
 import {addRow, nameScope, pasteCells} from "../../lib/inputs/scenario/fleet/edit-cells.js";
+import {describeTargetDate} from "../../lib/inputs/scenario/fleet/profile-growth.js";
 import {spreadRows} from "../../lib/inputs/scenario/fleet/rows.js";
 import type {FleetColumn, RowScope, TableRow} from "../../lib/inputs/scenario/fleet/table.js";
 import {
@@ -17,9 +18,11 @@ import {
 import {editFleet, saveRows} from "../../lib/inputs/scenario/fleet/table-changes.js";
 import type {ScenarioChanges, ScenarioFormContext} from "../../lib/inputs/scenario/forms/form.js";
 import {FormError, toFormOptions} from "../../lib/inputs/scenario/forms/form.js";
+import {findTargetDate} from "../../lib/model/fleet/growth-target.js";
 import {createButton, el, setText} from "../dom.js";
 import type {ScenarioChangeHandler, ScenarioFieldControl} from "../inputs.js";
 import {createErrorMessageElement, setSelectOptions} from "../inputs.js";
+import {getTodayIsoDate} from "../state/today.js";
 import type {Cell} from "./cell.js";
 import {createCell} from "./cell.js";
 import {hasHeadings, withoutTotals} from "./paste.js";
@@ -131,6 +134,11 @@ export function createFleetTable(apply: ScenarioChangeHandler, importList: (file
     );
     showLines(subtotals, subtotalLines, totals, spreadRows(rows, scenario.regions), () => createSubtotal(actions));
     subtotals.hidden = !totals.length;
+    showTargetDates(table, rows, scenario);
+    element.classList.toggle(
+      "has-targets",
+      rows.some(({growth}) => growth && "target" in growth)
+    );
     table.classList.toggle("is-uniform", !scenario.classes.length && rows.length === 1);
   }
 
@@ -171,6 +179,15 @@ function showLines(
   }
 }
 
+/** Shows the fleet's date under each target that has none of its own. */
+function showTargetDates(table: HTMLElement, rows: readonly TableRow[], scenario: Scenario): void {
+  for (const [index, note] of table.querySelectorAll<HTMLElement>(".target-date").entries()) {
+    const growth = rows[index]?.growth;
+    const isUndated = growth && "target" in growth && !growth.by;
+    setText(note, isUndated ? describeTargetDate(findTargetDate(scenario, getTodayIsoDate())) : "");
+  }
+}
+
 const renderCell = ({input}: Cell): HTMLElement => el("td", {"data-column": input.name}, input);
 
 function createRow({edit, clearError, remove, regionListId}: TableActions): Line {
@@ -200,6 +217,7 @@ function createRow({edit, clearError, remove, regionListId}: TableActions): Line
     el("tr", "", cells.map(renderCell), el("td", "row-actions", more, removeButton)),
     details
   );
+  element.querySelector('td[data-column="growth"]')?.append(el("small", "target-date"));
 
   function show(scope: RowScope, rows: readonly TableRow[]): void {
     if ("index" in scope) index = scope.index;

@@ -10,6 +10,8 @@ import {buildOrderBom, type CostedPlan} from "../analyses/growth/order-bom.js";
 import type {Currency} from "../common/text/currency.js";
 import {getDisplayCurrency} from "../common/text/currency.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
+import {withVersion} from "../inputs/scenario/file-version.js";
+import {addAliases} from "../inputs/scenario/short-forms.js";
 import {type BomPlan, withoutOrder} from "../model/plan/bom-plan.js";
 import type {Plan} from "../model/plan/values.js";
 
@@ -197,7 +199,7 @@ export function toDesignRows(designs: readonly ReportedDesign[]): DesignRow[] {
     tcoUsd: design.tco,
     rtoMinutes: design.recoveryMinutes,
     blastRadius: design.blastRadius,
-    scenario: structuredClone(design.scenario),
+    scenario: addAliases(structuredClone(withVersion(design.scenario))),
     hardwareWaitDays: design.hardwareWaitDays
   }));
 }

@@ -18,6 +18,7 @@ import type {Catalog} from "../inputs/catalog/tables.js";
 import {misplacesDiscount} from "../inputs/scenario/discount.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {parseScenarioObject, validateScenario} from "../inputs/scenario/file.js";
+import {withVersion} from "../inputs/scenario/file-version.js";
 import {separateResize} from "../inputs/scenario/fleet/overruled-rows.js";
 import {hasRegionalProfiles} from "../inputs/scenario/fleet/profiles.js";
 import {markUnrecorded, type ScenarioWithAlternatives} from "../inputs/scenario/link.js";
@@ -183,7 +184,7 @@ function varyScenario(
   const resizesRegions = Number.isInteger(combination.regions) && namesRegions(scenario);
   const input = resizesRegions
     ? mergeVaried(
-        resizeRegionList(validateSettings(scenario), validateScenario({regions}).regions?.length ?? 1),
+        withVersion(resizeRegionList(validateSettings(scenario), validateScenario({regions}).regions?.length ?? 1)),
         others
       )
     : mergeVaried(scenario, varied);

@@ -71,7 +71,7 @@ function scaleGrowth({scenario, settings}: GrowthForecastInputs, factor: number)
     growth:
       growth &&
       ("target" in growth
-        ? {target: scaleTarget(growth.target, row.clusters)}
+        ? {...growth, target: scaleTarget(growth.target, row.clusters)}
         : {percent: scalePercent(growth.percent)})
   }));
   const {clusters, machines, to, machinesPercent, machinesNumber} = scenario;

@@ -14,6 +14,14 @@ import {lacksStartDate} from "./dated-growth.js";
 import type {EarlierReleaseResults} from "./earlier-release.js";
 import {type FieldKey, type ScenarioInput, scenarioFields} from "./fields.js";
 import {isWebPage, MAX_SAVED_NAME_LENGTH, rejectOtherFile, rejectOversizedFile} from "./file-kinds.js";
+import {
+  firstPlanId,
+  firstScenarioId,
+  growthSettingsFileSchemaId,
+  planSchemaId,
+  readVersion,
+  scenarioSchemaId
+} from "./file-version.js";
 import {withoutRegionTotals} from "./fleet/json-form.js";
 import {findGrowthFieldKey} from "./growth-fields.js";
 import {
@@ -21,7 +29,6 @@ import {
   CURRENT_DEFAULTS_VERSION,
   getLegacyDefaults,
   getVersion14PricedCount,
-  hasAllVersion2Fields,
   omitRedefinedDefaults
 } from "./legacy-defaults.js";
 import {
@@ -53,11 +60,6 @@ import {
 } from "./scenario.js";
 import {describeUnknownField, expandShortForms, implyGrowthMode} from "./short-forms.js";
 import {nameOwnBook, readPlanFromPage} from "./site-plan.js";
-
-export const scenarioSchemaId = "headroom.scenario/2";
-const planSchemaId = "headroom.plan/2";
-const firstScenarioId = "headroom.scenario/1";
-const firstPlanId = "headroom.plan/1";
 
 /**
  * Parses a scenario file, or extracts the scenario from a plan file. Omitted fields get the defaults of the version
@@ -95,7 +97,7 @@ export function parseScenarioObject(
   if (typeof comparison !== "string")
     throw new Error("comparison must be the text that Save to file wrote, or be omitted");
 
-  const parsed = {...parseSettings(written, "saved" in content, catalog), ...(comparison && {comparison})};
+  const parsed = {...parseSettings(written, readVersion(content), catalog), ...(comparison && {comparison})};
   const record = toRecord(saved);
   if (saved === undefined || saved === null || !catalog) return parsed;
 
@@ -117,52 +119,34 @@ export function pickSealedSettings(content: Readonly<Record<string, unknown>>): 
 }
 
 function parseSettings(
-  {schema, version, ...rest}: Readonly<Record<string, unknown>>,
-  hasSavedField: boolean,
+  {schema, version: stated, ...rest}: Readonly<Record<string, unknown>>,
+  version: number | undefined,
   catalog?: Catalog
 ): ScenarioWithAlternatives {
-  if (schema === planSchemaId || schema === firstPlanId) {
-    // Plan files up to release 0.4.0 record no version.
-    const written = typeof version === "number" ? version : 0;
+  if (version !== undefined && (schema === planSchemaId || schema === firstPlanId))
     return {
-      input: extractPlanScenario(rest, written, catalog),
-      ...(written < CURRENT_DEFAULTS_VERSION && {
-        earlierRelease: {version: Math.max(1, written), ...extractPlanResults(rest)}
+      input: extractPlanScenario(rest, version, catalog),
+      ...(version < CURRENT_DEFAULTS_VERSION && {
+        earlierRelease: {version: stated === undefined ? 1 : version, ...extractPlanResults(rest)}
       })
     };
-  }
   if (schema !== undefined && schema !== scenarioSchemaId && schema !== firstScenarioId)
     throw new Error(`schema must be ${scenarioSchemaId} or ${planSchemaId}, got ${JSON.stringify(schema)}`);
 
   const input = validateScenario(rest, catalog);
-  const inferred = schema === undefined && version === undefined && !hasSavedField && inferPlanVersion(input);
-  if (inferred) return interpretAsVersion(input, inferred);
-  if (schema === firstScenarioId) return interpretAsVersion(input, 1);
-  if (schema && version === undefined && catalog)
-    return {...applyVersion3DefaultsAndOfferVersion2(input, catalog), earlierRelease: {version: 3}};
-  if (version === undefined) return attachAlternativeInterpretations(schema ? input : implyGrowthMode(input));
-  return interpretAsVersion(input, checkVersion(version));
+  if (version === undefined) return attachAlternativeInterpretations(implyGrowthMode(input));
+  if (schema === scenarioSchemaId && stated === undefined)
+    return catalog
+      ? {...applyVersion3DefaultsAndOfferVersion2(input, catalog), earlierRelease: {version}}
+      : attachAlternativeInterpretations(input);
+
+  // A program can add milestones to the settings that `parseScenario()` returned.
+  const isFromProgram = schema === undefined && version >= FIRST_PARSED_VERSION;
+  return interpretAsVersion(isFromProgram ? implyGrowthMode(input) : input, version);
 }
 
-/**
- * Returns the version of the defaults for a scenario that was taken out of an earlier release's plan. Such a scenario
- * lists every setting of its time, so those that it lacks tell its age. Releases 0.5.0 and 0.6.0 have the same settings.
- * From 0.9.0, it also has the field `saved`.
- */
-function inferPlanVersion(input: ScenarioInput): number | undefined {
-  if (!hasAllVersion2Fields(input)) return undefined;
-  if ("seriesEstimate" in input) return 15;
-  if ("lookahead" in input) return 14;
-  return "approved" in input ? 13 : 12;
-}
-
-function checkVersion(version: unknown): number {
-  if (typeof version === "number" && Number.isInteger(version) && version >= 1 && version <= CURRENT_DEFAULTS_VERSION)
-    return version;
-  throw new Error(
-    `version must be a whole number from 1 to ${CURRENT_DEFAULTS_VERSION}, got ${JSON.stringify(version)}`
-  );
-}
+/** The first version that the result of `parseScenario()` states. */
+const FIRST_PARSED_VERSION = 19;
 
 /**
  * Extracts the scenario from a plan file, resetting the values that Headroom calculated to "auto". A plan file lists
@@ -176,14 +160,14 @@ function extractPlanScenario(
   if (!isObject(scenario)) throw new Error("is a plan without a scenario field");
 
   const autoEntries = Array.isArray(auto) ? auto.map((name) => [name, "auto"]) : [];
-  const {saved: _, ...settings} = scenario;
+  const {saved: _saved, version: _version, ...settings} = scenario;
   const planned = validateScenario({...settings, ...Object.fromEntries(autoEntries)}, catalog);
   const stated = version <= 11 ? omitRedefinedDefaults(planned) : planned;
   // A plan from the library records no version, but every plan lists the components that it was sized with.
   const keepsComponents = version > 11 || findNestedObjects(platform, ({id}) => id === "nkp-autoscaler").length > 0;
   const withDefaults = {
     ...planned,
-    ...applyLegacyDefaults(stated, Math.max(version, planned.platform ? 3 : 1)),
+    ...applyLegacyDefaults(stated, version),
     // Up to version 12, a cloud plan listed a purchase period that it did not use.
     ...(version <= 12 &&
       planned.purchaseMonths === 12 &&
@@ -239,14 +223,6 @@ export function validateScenario(object: Readonly<Record<string, unknown>>, cata
   return input;
 }
 
-export const growthSettingsFileSchemaId = "headroom.growth-input/1";
-
-/**
- * The version of the scenario defaults to assume for a `--growth` file that records none. Files written with later
- * defaults always record their version.
- */
-const UNVERSIONED_GROWTH_FILE = 4;
-
 export interface ParsedGrowthSettingsFile {
   /** The settings in the file. */
   readonly input: ScenarioInput;
@@ -262,13 +238,13 @@ export interface ParsedGrowthSettingsFile {
 export function parseGrowthSettingsFile(text: string): ParsedGrowthSettingsFile {
   const content = parseJson(extractSettingsDocument(text));
   if (!isObject(content)) throw new Error('must contain growth settings, such as {"clustersPercent": 20, ...}');
-  const {schema = growthSettingsFileSchemaId, version = UNVERSIONED_GROWTH_FILE, step = "auto", ...settings} = content;
+  const {schema = growthSettingsFileSchemaId, version: _, step = "auto", ...settings} = content;
   if (schema !== growthSettingsFileSchemaId)
     throw new Error(`schema must be ${growthSettingsFileSchemaId}, got ${JSON.stringify(schema)}`);
   const unknown = Object.keys(settings).find((name) => !findGrowthFieldKey(name));
   if (unknown !== undefined) throw new Error(`${JSON.stringify(unknown)} is not a valid growth field`);
 
-  const retired = Object.entries(getLegacyDefaults(checkVersion(version)));
+  const retired = Object.entries(getLegacyDefaults(readVersion({...content, schema}) ?? CURRENT_DEFAULTS_VERSION));
   return {
     input: validateScenario({...settings, ...(step !== "auto" && {purchaseMonths: step})}),
     defaults: Object.fromEntries(retired.filter(([key]) => key === "purchaseMonths" || findGrowthFieldKey(key)))

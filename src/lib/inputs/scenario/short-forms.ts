@@ -46,6 +46,20 @@ export function keepLastSpelling<Given extends object>(settings: Given): Given {
   return lastEntries.size < entries.length ? (Object.fromEntries(lastEntries.values()) as Given) : settings;
 }
 
+/** Lets a program read and write each setting by its alias too. A copy or JSON text has only the stored key. */
+export function addAliases<Given extends object>(settings: Given): Given {
+  const stored = settings as Record<string, unknown>;
+  for (const [alias, key] of settingAliases)
+    Object.defineProperty(settings, alias, {
+      get: () => stored[key],
+      set: (value: unknown) => {
+        stored[key] = value;
+      },
+      configurable: true
+    });
+  return settings;
+}
+
 /** Replaces a provider such as "eks" with the settings that it implies. Explicit settings override those. */
 export function expandManagedService(settings: Settings): Settings {
   const {provider, ...others} = settings;

@@ -3,19 +3,23 @@
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ClusterProfile} from "../../inputs/scenario/field-kinds.js";
 import {type Scenario, type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";
-import {formatProfileGrowth, indexProfileGrowth} from "../../inputs/scenario/fleet/profile-growth.js";
+import {formatProfileGrowth, indexProfileGrowth, isDatedTarget} from "../../inputs/scenario/fleet/profile-growth.js";
 import {countClusters, getProfileKey} from "../../inputs/scenario/fleet/profiles.js";
 import {scaleClusterProfiles} from "../../inputs/scenario/fleet/resize-profiles.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
-import {countMonthsUntil} from "../base/forecast-dates.js";
-import {projectFleetAtMonth, resolveForecastInputs} from "./projection.js";
+import {addMonths} from "../base/forecast-dates.js";
+import {countMonthsToTarget, projectFleetAtMonth, resolveForecastInputs} from "./projection.js";
 
 /** Returns the profiles on the target date, or else at the end of the forecast. One-time events come on top. */
 function projectToTarget(scenario: Scenario, today: string): readonly ClusterProfile[] {
   const growth = resolveForecastInputs({...scenario, growthEvents: []}, today);
-  const end = scenario.to !== "none" && scenario.targetDate !== "none" ? scenario.targetDate : scenario.by;
-  const months = end === "none" ? scenario.horizon : countMonthsUntil(end, growth.start);
-  return projectFleetAtMonth(Math.max(1, months), growth).classes;
+  return projectFleetAtMonth(countMonthsToTarget(growth), growth).classes;
+}
+
+/** Returns the ISO date on which a target without a date of its own is reached. */
+export function findTargetDate(scenario: Scenario, today: string): string {
+  const growth = resolveForecastInputs(scenario, today);
+  return addMonths(growth.start, countMonthsToTarget(growth));
 }
 
 /** Returns the cluster count that the forecast reaches, or "none" if the fleet has only a rate or milestones. */
@@ -39,7 +43,9 @@ export function retarget(input: ScenarioInput, to: number, catalog: Catalog, tod
   // Profiles without growth of their own make up the rest of the target.
   const profileGrowth = [...indexProfileGrowth(scenario.profileGrowth)].map(([key, growth]) => {
     const target = scaled.find((profile) => getProfileKey(profile) === key)?.clusters;
-    return `${key}:${formatProfileGrowth(target ? {target} : growth)}`;
+    // A later date than the fleet's would leave the fleet short of its target.
+    const by = isDatedTarget(growth) && `${growth.by}-01` <= findTargetDate(scenario, today) ? growth.by : undefined;
+    return `${key}:${formatProfileGrowth(target ? {target, by} : growth)}`;
   });
   return {to, profileGrowth};
 }

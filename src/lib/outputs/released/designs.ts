@@ -5,6 +5,7 @@ import type {Offer} from "../../analyses/designs/offers/offer.js";
 import type {DesignReport, ReportedDesign} from "../../analyses/designs/report.js";
 import {formatCsv} from "../../common/text/format.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import {withVersion} from "../../inputs/scenario/file-version.js";
 import {listFlags} from "../flags-to-add.js";
 import {pickFields} from "./fields.js";
 
@@ -45,6 +46,7 @@ function toReleasedDesign(design: ReportedDesign) {
   const {earlyScaleOut, misses} = design;
   return {
     ...pickFields(design, designFields),
+    scenario: withVersion(design.scenario),
     earlyScaleOut: earlyScaleOut && pickFields(earlyScaleOut, ["date", "managementClusters", "movedClusters"]),
     misses: misses.map((miss) => pickFields(miss, ["requirement", "month", "date", "needed", "message", "summary"]))
   };

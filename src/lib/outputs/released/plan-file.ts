@@ -54,7 +54,11 @@ type ResolvedAutoField = (typeof autoFieldKeysExportedAsNumbers)[number];
 
 /** A plan as exported to JSON, with its failure analysis, capacity for growth, and P10 to P90 cost range. */
 export interface PlanFile extends PlanV2 {
-  readonly scenario: {readonly classes: readonly RoundedProfile[]} & Scenario &
+  readonly scenario: {
+    readonly classes: readonly RoundedProfile[];
+    /** The version of the defaults, so that these settings mean the same outside the plan. */
+    readonly version: number;
+  } & Scenario &
     Readonly<Record<ResolvedAutoField, number>>;
   /** The scenario fields that were left at "auto". In `scenario`, they hold the numbers that the plan calculated. */
   readonly auto: readonly ResolvedAutoField[];
@@ -173,7 +177,10 @@ function toFirstOrder({ordered}: BomPlan, catalog: Catalog, tco: number | undefi
 }
 
 /** Replaces "auto" settings with their calculated numbers, and lists which settings were replaced. */
-function resolveAutoFields(scenario: Scenario, catalog: Catalog): Pick<PlanFile, "scenario" | "auto"> {
+function resolveAutoFields(
+  scenario: Scenario,
+  catalog: Catalog
+): {scenario: Scenario & Record<ResolvedAutoField, number>; auto: ResolvedAutoField[]} {
   const {seconds, atOnce} = evaluateAsNumbers(() => getMachineProvisioningSpeed({scenario, catalog}));
   const numbers = {
     seriesPerCluster: estimateSeriesPerWorkloadCluster(scenario, catalog),

@@ -3,10 +3,10 @@ import {describe, expect, test} from "vitest";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {
   formatScenarioFile,
-  growthSettingsFileSchemaId,
   parseGrowthSettingsFile,
   parseScenarioFile
 } from "../../../../src/lib/inputs/scenario/file.js";
+import {growthSettingsFileSchemaId} from "../../../../src/lib/inputs/scenario/file-version.js";
 import {
   extractPageSpecificQueryParams,
   formatScenarioQuery,

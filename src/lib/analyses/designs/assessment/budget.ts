@@ -58,7 +58,7 @@ function startWith(count: number, scenario: Scenario): Scenario {
       ({classes}) => classes.find((row) => getProfileKey(row) === name)?.clusters
     );
     const isRaised = "target" in growth && growth.target >= before && growth.target < after;
-    return after ? `${name}:${formatProfileGrowth(isRaised ? {target: after} : growth)}` : [];
+    return after ? `${name}:${formatProfileGrowth(isRaised ? {...growth, target: after} : growth)}` : [];
   });
   return {
     ...resized,

@@ -19,6 +19,7 @@ import {
   GLOBAL_REGION,
   sumClustersAndMachinesInProfiles
 } from "../parse.js";
+import type {ProfileTarget} from "./profile-growth.js";
 import {PROFILE_GROWTH_REQUIREMENT, type ProfileGrowth, parseProfileGrowth} from "./profile-growth.js";
 import {
   countClusters,
@@ -87,22 +88,23 @@ function setMachines(rows: Rows, machines: number): Rows {
 }
 
 /** Divides a subtotal's target among its rows. A row that is set not to grow stays as it is, if the others can reach it. */
-function shareTarget(rows: Rows, target: number): Rows {
+function shareTarget(rows: Rows, growth: ProfileTarget): Rows {
   const growing = rows.filter((row) => findFinalSize(row) !== row.clusters);
-  const rest = target - countClusters(rows) + countClusters(growing);
-  if (!growing.length || rest < growing.length) return shareGrowth(rows, {target});
+  const rest = growth.target - countClusters(rows) + countClusters(growing);
+  if (!growing.length || rest < growing.length) return shareGrowth(rows, growth);
 
-  const shared = shareGrowth(growing, {target: rest});
+  const shared = shareGrowth(growing, {...growth, target: rest});
   return rows.map((row) => shared[growing.indexOf(row)] ?? row);
 }
 
 /** Reads a rate, a target or a change such as "+20". A bare number below the current size could be any of them. */
 function readGrowth(text: string, clusters: number): ProfileGrowth {
-  const changed = text.endsWith("%") ? undefined : applyChange(text, clusters, {integer: true});
-  const growth = parseProfileGrowth(changed === undefined ? text : `to ${Math.round(changed)}`);
+  const [amount = "", date = ""] = text.split(/(?= by )/i);
+  const changed = amount.endsWith("%") ? undefined : applyChange(amount, clusters, {integer: true});
+  const growth = parseProfileGrowth(changed === undefined ? text : `to ${Math.round(changed)}${date}`);
   if (!growth) throw new Error(`must be ${PROFILE_GROWTH_REQUIREMENT}, got ${quoteForMessage(text)}`);
 
-  if (changed === undefined && "target" in growth && growth.target < clusters && /^\d/.test(text))
+  if (changed === undefined && "target" in growth && growth.target < clusters && !growth.by && /^\d/.test(text))
     throw new Error(
       `is ambiguous. Enter ${text}% for an annual rate, +${text} to add clusters, or "to ${text}" to shrink from ${clusters}`
     );
@@ -150,7 +152,7 @@ const editors: Readonly<Record<FleetColumn, CellEditor>> = {
   },
   growth(rows, text) {
     const growth = text ? readGrowth(text, countClusters(rows)) : undefined;
-    return growth && "target" in growth ? shareTarget(rows, growth.target) : shareGrowth(rows, growth);
+    return growth && "target" in growth ? shareTarget(rows, growth) : shareGrowth(rows, growth);
   },
   largestWorkers: (rows, text) =>
     rows.map((row) => {

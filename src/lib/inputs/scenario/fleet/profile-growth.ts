@@ -1,19 +1,27 @@
-// Parses and formats the growth of individual cluster profiles, such as "store:2500", "edge:30%" or "dc:none".
+// Parses and formats the growth of individual cluster profiles, such as "store:2500 by 2028-12", "edge:30%" or "dc:none".
 
 import {memoize} from "../../../common/engine/memoize.js";
+import {formatMonthAndYear, parsePartialDate} from "../../../common/text/dates.js";
 import {formatNumber, upperFirst} from "../../../common/text/format.js";
 import {parseLocalizedNumber} from "../../../common/text/numbers.js";
 import {quoteForMessage} from "../../../common/text/parse.js";
 
-/** A profile's cluster count at the end of the forecast, or its annual growth rate. No growth is a rate of 0%. */
-export type ProfileGrowth = {readonly target: number} | {readonly percent: number};
+/** The cluster count that a profile reaches. */
+export interface ProfileTarget {
+  readonly target: number;
+  /** The month from which it stays at that size, such as "2028-12". Without one, the fleet's date applies. */
+  readonly by?: string | undefined;
+}
+
+/** A profile's target, or its annual growth rate. No growth is a rate of 0%. */
+export type ProfileGrowth = ProfileTarget | {readonly percent: number};
 
 const MAX_TARGET = 50_000;
 const PERCENT_RANGE = {min: -99, max: 1_000};
 
-export const PROFILE_GROWTH_REQUIREMENT = `a target from 1 to ${MAX_TARGET} clusters, an annual rate from ${PERCENT_RANGE.min}% to ${PERCENT_RANGE.max}%, or none`;
+export const PROFILE_GROWTH_REQUIREMENT = `a target from 1 to ${MAX_TARGET} clusters with an optional month (620 by 2028-12), an annual rate from ${PERCENT_RANGE.min}% to ${PERCENT_RANGE.max}%, or none`;
 
-/** Parses a target such as "2500", a rate such as "30%", or "none". Returns `undefined` for other text. */
+/** Parses a target such as "2500" or "to 620 by Dec 2028", a rate such as "30%", or "none". Returns `undefined` for other text. */
 export function parseProfileGrowth(text: string): ProfileGrowth | undefined {
   const trimmed = text.trim().toLowerCase();
   if (trimmed === "none" || trimmed === "0") return {percent: 0};
@@ -21,20 +29,39 @@ export function parseProfileGrowth(text: string): ProfileGrowth | undefined {
     const percent = Number.parseFloat(trimmed);
     return percent >= PERCENT_RANGE.min && percent <= PERCENT_RANGE.max ? {percent} : undefined;
   }
-  const parsed = parseLocalizedNumber(trimmed.replace(/^to /, ""), {integer: true, min: 1, max: MAX_TARGET});
-  return "value" in parsed && !trimmed.includes("%") ? {target: parsed.value} : undefined;
+  const [count = "", date] = trimmed.replace(/^to /, "").split(/ by (.*)/);
+  const parsed = parseLocalizedNumber(count, {integer: true, min: 1, max: MAX_TARGET});
+  if (!("value" in parsed) || trimmed.includes("%")) return undefined;
+  if (date === undefined) return {target: parsed.value};
+
+  const by = parseMonth(date);
+  return by ? {target: parsed.value, by} : undefined;
+}
+
+/** A year alone could mean its start or its end, so it is not a month. */
+function parseMonth(text: string): string | undefined {
+  const parsed = parsePartialDate(text, {months: true});
+  return "date" in parsed ? /^\d{4}-\d\d/.exec(parsed.date)?.[0] : undefined;
 }
 
 export function formatProfileGrowth(growth: ProfileGrowth): string {
-  if ("target" in growth) return String(growth.target);
+  if ("target" in growth) return growth.by ? `${growth.target} by ${growth.by}` : String(growth.target);
   return growth.percent ? `${growth.percent}%` : "none";
 }
 
 /** Formats growth for people, such as "To 1,500", "30%" or "None". It is "" for a profile that follows the fleet. */
 export function describeProfileGrowth(growth: ProfileGrowth | undefined): string {
   if (!growth) return "";
-  return "target" in growth ? `To ${formatNumber(growth.target)}` : upperFirst(formatProfileGrowth(growth));
+  if (!("target" in growth)) return upperFirst(formatProfileGrowth(growth));
+  return `To ${formatNumber(growth.target)}${growth.by ? ` ${describeTargetDate(growth.by)}` : ""}`;
 }
+
+/** Formats a month or a date as "by Dec 2028". */
+export const describeTargetDate = (date: string): string =>
+  `by ${formatMonthAndYear(`${date.slice(0, 7)}-01`).replace(/^(\w{3})\w*/, "$1")}`;
+
+export const isDatedTarget = (growth: ProfileGrowth | undefined): growth is ProfileTarget & {readonly by: string} =>
+  Boolean(growth && "target" in growth && growth.by);
 
 /** Checks profile:growth entries, and returns them in their standard form. */
 export function validateProfileGrowth(entries: readonly string[]): {value: string[]} | {problem: string} {

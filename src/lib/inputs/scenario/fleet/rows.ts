@@ -34,7 +34,7 @@ export function shareGrowth<Row extends FleetRow>(rows: readonly Row[], growth: 
     growth.target,
     rows.map(({clusters}) => clusters)
   );
-  return rows.map((row, index) => ({...row, growth: {target: targets[index] || 1}}));
+  return rows.map((row, index) => ({...row, growth: {...growth, target: targets[index] || 1}}));
 }
 
 /** Returns the clusters that a row ends with, or `undefined` if that depends on a rate or on the fleet's growth. */
@@ -46,7 +46,12 @@ export function findFinalSize({clusters, growth}: FleetRow): number | undefined 
 /** Returns the growth that rows have together, or `undefined` if they have none or no single value describes it. */
 export function sumGrowth(rows: Rows): ProfileGrowth | undefined {
   const sizes = rows.map(findFinalSize);
-  if (rows.some(({growth}) => growth && "target" in growth) && !sizes.includes(undefined)) return {target: sum(sizes)};
+  const dates = rows.flatMap(({growth}) => (growth && "target" in growth ? [growth.by] : []));
+  if (dates.length && !sizes.includes(undefined)) {
+    // The rows reach their total on the last of their dates.
+    const by = !dates.includes(undefined) && sort(dates).at(-1);
+    return {target: sum(sizes), ...(by && {by})};
+  }
   return rows.every(({growth}) => isSameData(growth, rows[0]?.growth)) ? rows[0]?.growth : undefined;
 }
 
@@ -80,7 +85,7 @@ export function fromRows(rows: Rows): Pick<Scenario, "classes" | "profileGrowth"
 
 /** Merges the rows that have the same key. Those with another control plane or growth are numbered instead. */
 export function mergeRows<Row extends FleetRow>(rows: readonly Row[]): Row[] {
-  const describeGrowth = ({growth}: Row) => growth && ("target" in growth || growth.percent);
+  const describeGrowth = ({growth}: Row) => growth && ("target" in growth ? `by ${growth.by}` : growth.percent);
   const alike = groups(rows, (row) => [getProfileKey(row), row.controlPlaneMachines, describeGrowth(row)].join());
   return withUniqueKeys(alike.map(([, same]) => ({...mergeProfiles(same), growth: sumGrowth(same)})));
 }
