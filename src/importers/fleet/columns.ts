@@ -11,7 +11,7 @@ import {type Heading, readHeading, toWords} from "./headings.js";
 export interface Column extends Heading {
   readonly heading: string;
   readonly index: number;
-  /** The cell of each sampled row. */
+  /** The cell of each row. */
   readonly cells: readonly string[];
   /** The cells that are neither empty nor a placeholder such as "TBD". */
   readonly filled: readonly string[];
@@ -21,7 +21,6 @@ export interface Column extends Heading {
   readonly repeats: boolean;
 }
 
-const SAMPLED_ROWS = 1_000;
 /** Kubernetes supports 5,000 nodes, and few groups have more clusters. */
 const MAX_SMALL_COUNT = 5_000;
 
@@ -32,8 +31,9 @@ export const namesControlPlane = (text: string): boolean =>
   /\b(?:control ?planes?|masters?|cp|ctrl)\d*\b|^(?:control|controller)$/.test(toWords(text));
 
 export function describeColumn({heading, index}: ColumnToFieldMapping, rows: readonly RawImportedTableRow[]): Column {
-  const cells = rows.slice(0, SAMPLED_ROWS).map((row) => row.cells[index] ?? "");
+  const cells = rows.map((row) => row.cells[index] ?? "");
   const filled = cells.filter((cell) => !PLACEHOLDER.test(cell));
+  const numbers = new Map(Array.from(new Set(cells), (cell) => [cell, estimateNumber(cell)]));
   const meaning = readHeading(heading);
   const namesUnit =
     filled.length > 0 &&
@@ -52,8 +52,8 @@ export function describeColumn({heading, index}: ColumnToFieldMapping, rows: rea
     index,
     cells,
     filled,
-    values: cells.map(estimateNumber),
-    isNumeric: 2 * filled.filter((cell) => !Number.isNaN(estimateNumber(cell))).length > filled.length,
+    values: cells.map((cell) => numbers.get(cell) ?? 0),
+    isNumeric: 2 * filled.filter((cell) => !Number.isNaN(numbers.get(cell))).length > filled.length,
     repeats: new Set(filled).size < cells.length
   };
 }

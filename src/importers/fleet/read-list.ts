@@ -7,6 +7,7 @@ import type {MessageKey} from "../../lib/inputs/catalog/messages.js";
 import {isDateCell} from "../table/column-hints.js";
 import {
   type ColumnToFieldMapping,
+  checkWidth,
   createHeadingToFieldMapper,
   normalizeColumnHeading,
   toStandardUnitFieldId
@@ -88,7 +89,7 @@ export function mapFleetList(
     createHeadingToFieldMapper("classes", tables.headings, columns);
   const parsed =
     typeof contents === "string" ? parseRawImportedTable(contents, "classes", createMapper(options.columns)) : contents;
-  const source = flattenSheet(parsed, tables, options);
+  const source = checkWidth(flattenSheet(parsed, tables, options));
 
   const headings = createMapper()(source.headings).columns.map(({heading}) => heading);
   const choices = findChoices(headings, options);

@@ -16,12 +16,11 @@ export function parseKubectlTables(text: string, maxRows: number): KubernetesObj
   if (!/\.x-k8s\.io\/|\bNAME[ \t,;]+CLUSTER[ \t,;]/i.test(text)) return [];
 
   return text.split(TABLE_START).flatMap((table) => {
-    const {header, bodyRows, problem} = readTextTable(table, {
+    const {header, bodyRows, problem, isTruncated} = readTextTable(table, {
       isHeader: (names) => names.includes("name"),
       maxRows
     });
-    if (problem || bodyRows.length >= maxRows)
-      throw new Error(problem ?? "has too many rows. Export it as JSON instead");
+    if (problem || isTruncated) throw new Error(problem ?? "has too many rows. Export it as JSON instead");
     const headings = header?.cells.map(normalizeColumnName) ?? [];
     const tableKind = inferKind(headings);
 

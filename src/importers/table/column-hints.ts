@@ -16,7 +16,7 @@ import {
 } from "./fields.js";
 import type {RawImportedTable} from "./raw-table.js";
 
-/** An ignored column, with the nonempty cells of its first rows. */
+/** An ignored column, with its nonempty cells. */
 export interface SpareColumn extends ColumnToFieldMapping {
   readonly cells: readonly string[];
 }
@@ -31,14 +31,11 @@ export interface ColumnHint {
   readonly problem?: string | undefined;
 }
 
-const SAMPLED_ROWS = 200;
-
 /** Returns the columns that were ignored only because their heading is unknown, unless they are empty. */
 export function listSpareColumns({rows}: RawImportedTable, columns: readonly ColumnToFieldMapping[]): SpareColumn[] {
-  const sample = rows.slice(0, SAMPLED_ROWS);
   return columns
     .filter(({field, supersededBy, isExplicit}) => field === IGNORE_COLUMN && !supersededBy && !isExplicit)
-    .map((column) => ({...column, cells: sample.flatMap(({cells}) => cells[column.index] || [])}))
+    .map((column) => ({...column, cells: rows.flatMap(({cells}) => cells[column.index] || [])}))
     .filter(({cells}) => cells.length > 0);
 }
 

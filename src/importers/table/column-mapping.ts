@@ -2,6 +2,7 @@
 // the detected tool's columns, the common headings in data/lists/headings.csv and their variants.
 
 import {least} from "d3-array";
+import {formatNumber} from "../../lib/common/text/format.js";
 import type {OperationsTables} from "../../lib/inputs/catalog/tables.js";
 import {stripCurrencyCodesAndSymbols} from "../quotes/quote-currency.js";
 import {
@@ -59,6 +60,22 @@ const USER_RANK = -3;
 const INFERRED_RANK = -2;
 const TOOL_RANK = -1;
 const MAX_COLUMNS = 1_000;
+
+/**
+ * Returns a table whose columns can all be mapped. Records get a note instead of an error, because their surplus
+ * properties are labels and tags.
+ *
+ * @throws Error if the table is too wide
+ */
+export function checkWidth(table: RawImportedTable): RawImportedTable {
+  const width = table.headings.length;
+  if (width <= MAX_COLUMNS) return table;
+
+  const [limit, found] = [MAX_COLUMNS, width].map((count) => formatNumber(count));
+  if (table.separator)
+    throw new Error(`must have at most ${limit} columns, got ${found}. List the items in rows instead of columns`);
+  return {...table, notes: [...table.notes, `read only the first ${limit} of ${found} properties`]};
+}
 
 /**
  * Creates a function that matches each heading in an imported table's header row to a field, such as "workers". The

@@ -14,6 +14,7 @@ import {createCellParser} from "./cell-numbers.js";
 import {inferColumnsFromCells} from "./column-inference.js";
 import {
   type ColumnToFieldMapping,
+  checkWidth,
   countMappedColumns,
   createHeadingToFieldMapper,
   type HeaderRowFieldMapping,
@@ -169,11 +170,12 @@ export function detectInventoryFormatAndColumns(
 
 /** Maps a table's columns to fields, by their headings and their cells. */
 export function mapInventoryColumns(
-  source: RawImportedTable,
+  table: RawImportedTable,
   list: InventoryFileKind,
   tables: InventoryImportLookupTables,
   options: InventoryImportOptions
 ): RawTableWithColumnMapping {
+  const source = checkWidth(table);
   const mapColumns = (inferred?: FieldIdByColumnHeading) =>
     createHeadingToFieldMapper(list, tables.headings, options.columns, inferred)(source.headings);
   const byHeading = mapColumns().columns;

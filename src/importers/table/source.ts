@@ -2,6 +2,7 @@
 
 import {greatest} from "d3-array";
 import {MAX_TABLE_CELLS} from "../../lib/common/text/delimited.js";
+import {formatTruncatedList} from "../../lib/common/text/message-template.js";
 import {type ParsedTextTable, readTextTable} from "../../lib/common/text/tables.js";
 import {countFleetHeadings} from "../fleet/headings.js";
 import {parseKubectlTables} from "../manifests/kubectl-tables.js";
@@ -184,7 +185,12 @@ function convertTable({rows: allRows, header, bodyRows, separator, joinedLines}:
     else if (!isOtherTable) rows.push({place, cells, section});
   }
 
-  const title = allRows.flatMap(({number, cells}) => (number < (header?.number ?? 0) ? cells : [])).join(" ");
+  const above = allRows.filter(({number}) => number < (header?.number ?? 0));
+  const records = above.filter(({cells}) => cells.filter(Boolean).length > 2 && cells.some(isNumericCell));
+  if (records.length)
+    notes.push(`skipped ${formatTruncatedList(records.map(({number}) => `row ${number}`))} above the header`);
+
+  const title = above.flatMap(({cells}) => cells).join(" ");
   const cellsAbove = allRows.find(({number}) => number + 1 === header?.number)?.cells;
   return {syntax: syntaxBySeparator[separator] ?? "spreadsheet", headings, rows, separator, title, cellsAbove, notes};
 }

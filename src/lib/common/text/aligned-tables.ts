@@ -14,6 +14,14 @@ const PHRASES = /\S+(?:\s\S+)*/g;
 /** The number of leading characters of a line that are split into cells. */
 const MAX_LINE_LENGTH = 10_000;
 
+/** Returns an error message if a line of a space-aligned table is too long to split. */
+export function findLongLineError(table: string): string | undefined {
+  for (const [line] of table.matchAll(/.+/g))
+    if (line.length > MAX_LINE_LENGTH && line.slice(MAX_LINE_LENGTH).trim())
+      return `must have at most ${MAX_LINE_LENGTH.toLocaleString("en-US")} characters per line. Export it as CSV or JSON`;
+  return undefined;
+}
+
 function findSpans(line: string, pattern: RegExp): Span[] {
   return Array.from(line.slice(0, MAX_LINE_LENGTH).matchAll(pattern), ({0: text, index}) => ({
     text,

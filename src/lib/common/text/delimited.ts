@@ -15,6 +15,8 @@ export interface DelimitedTextParseResult {
   readonly rows: readonly DelimitedRow[];
   /** The error message if the text has too many cells. `rows` is then empty. */
   readonly problem?: string;
+  /** The row with a quote that is never closed, if its cell swallowed the lines below it. */
+  readonly unclosedRow?: number;
 }
 
 /** The maximum number of cells in an imported table. Empty rows and empty cells at the end of a row do not count. */
@@ -36,12 +38,14 @@ export function splitDelimitedRows(
   let cells: string[] = [];
   let number = 1;
   let width = 0;
+  let unclosedRow: number | undefined;
 
   for (let start = 0; start <= text.length && rows.length <= maxRows; ) {
     const isQuoted = text.charCodeAt(start) === QUOTE;
     const end = isQuoted ? findQuotedCellEnd(text, start) : findUnquotedCellEnd(text, start, separatorCode);
     const cell = end === start ? "" : readCellText(text, start, end, isQuoted);
     width++;
+    if (end > text.length && /[\r\n]/.test(text.slice(start).trimEnd())) unclosedRow = number;
 
     if (cell) {
       if (storedCells + width > MAX_TABLE_CELLS) return {rows: [], problem: formatCellLimitError(number)};
@@ -62,7 +66,7 @@ export function splitDelimitedRows(
     number++;
     width = 0;
   }
-  return {rows};
+  return unclosedRow ? {rows, unclosedRow} : {rows};
 }
 
 function findUnquotedCellEnd(text: string, start: number, separatorCode: number): number {

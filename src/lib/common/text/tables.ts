@@ -3,6 +3,7 @@
 import {
   alignTabPaddedCellsToHeadings,
   convertSpaceAlignedTableToTsv,
+  findLongLineError,
   findSpaceAlignedHeadings,
   isTableBorderLine
 } from "./aligned-tables.js";
@@ -62,7 +63,7 @@ export interface ParsedTextTable {
   readonly joinedLines: number;
   /** Whether reading stopped at the row limit. */
   readonly isTruncated: boolean;
-  /** The error message if the table is too large to read. The table then has no rows. */
+  /** The error message if the table cannot be read completely. */
   readonly problem: string | undefined;
 }
 
@@ -91,7 +92,7 @@ export function readTextTable(
     ? " "
     : (declaredSeparator ?? detectSeparator(delimitedHeader ?? lines.find((line) => line.trim()) ?? ""));
 
-  const {rows, problem} = alignedHeader
+  const {rows, problem, unclosedRow} = alignedHeader
     ? splitDelimitedRows(convertSpaceAlignedTableToTsv(table, alignedHeader, maxRows), "\t", maxRows)
     : splitDelimitedRows(table, separator, maxRows);
   const headerIndex = rows.findIndex(({cells}) => isHeaderRow(cells));
@@ -106,7 +107,12 @@ export function readTextTable(
     separator,
     joinedLines,
     isTruncated: maxRows !== undefined && rows.length > maxRows,
-    problem
+    problem:
+      problem ??
+      (alignedHeader && findLongLineError(table)) ??
+      (header && unclosedRow
+        ? `row ${unclosedRow}: a quotation mark is never closed. Close it or remove it`
+        : undefined)
   };
 }
 
