@@ -4,7 +4,7 @@ import {books, catalog, listTables, loadPlaces} from "./data/embedded-tables.js"
 import {formatColumnChoices} from "./importers/fleet/questions.js";
 import {importScenarioFieldFromFile} from "./importers/lists.js";
 import {normalizeColumnHeading} from "./importers/table/column-mapping.js";
-import {parseColumnMapping} from "./importers/table/fields.js";
+import {parseCellRules, parseColumnMapping} from "./importers/table/fields.js";
 import {explainJsonPath} from "./lib/analyses/explain/json-paths.js";
 import {explainPlanOrFailureValue} from "./lib/analyses/failure/explain.js";
 import {forecastGrowth} from "./lib/analyses/growth/forecast.js";
@@ -77,6 +77,8 @@ export type {PlanFile} from "./lib/outputs/released/plan-file.js";
 export interface FleetOptions {
   /** Corrections to the columns, as with `--columns`, such as `{Nodes: "machinesInRow"}`. */
   readonly columns?: Readonly<Record<string, string>>;
+  /** Rules for the cells of whole columns, as with `--cells`, such as `{Nodes: "sum"}`. */
+  readonly cells?: Readonly<Record<string, string>>;
   /** The plan to import into. It keeps its settings, its growth and its column choices. */
   readonly scenario?: ScenarioInput;
 }
@@ -174,19 +176,24 @@ export function parseFleet(text: string, options: FleetOptions = {}): ParsedFlee
   if (typeof text !== "string") throw new Error('a fleet list must be text, such as "Cluster,Nodes\\nshop,12"');
   const choices = formatColumnChoices(options.columns ?? {});
   const columns = choices ? withErrorPrefix("options.columns", () => parseColumnMapping(choices)) : {};
+  const rules = formatColumnChoices(options.cells ?? {});
+  const cells = rules ? withErrorPrefix("options.cells", () => parseCellRules(rules)) : {};
   const earlier = options.scenario ? parseScenario(options.scenario) : newPlanSettings;
 
   const {input, notes, fleet, layout} = withErrorPrefix("fleet list:", () =>
     importScenarioFieldFromFile("classes", {text, notes: []}, listTables, {
       columns,
+      cells,
       scenario: earlier,
       geography: source
     })
   );
   const isListed = (name: string) =>
     layout.columns.some(({heading}) => normalizeColumnHeading(heading) === normalizeColumnHeading(name));
-  const unknown = Object.keys(columns).find((name) => !isListed(name));
-  if (unknown) throw new Error(`options.columns must use the list's headings, got ${JSON.stringify(unknown)}`);
+  for (const [option, pairs] of Object.entries({columns, cells})) {
+    const unknown = Object.keys(pairs).find((name) => !isListed(name));
+    if (unknown) throw new Error(`options.${option} must use the list's headings, got ${JSON.stringify(unknown)}`);
+  }
 
   const {machinesPerCluster: _, ...settings} = withoutFleetSize(earlier);
   return structuredClone({scenario: {...settings, ...input}, notes, warnings: fleet?.warnings ?? []});

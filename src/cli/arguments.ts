@@ -269,7 +269,7 @@ function splitArguments(args: readonly string[]): {givenFlags: GivenFlag[]; posi
       flag !== toFlagName("pools") &&
       givenFlags.find((other) => other.flag === flag);
     if (earlier && earlier.group < group) givenFlags.splice(givenFlags.indexOf(earlier), 1);
-    else if (earlier && flag !== "columns") {
+    else if (earlier && flag !== "columns" && flag !== "cells") {
       const alias = earlier.typedName === typedName ? "" : ` (--${earlier.typedName} is the same flag)`;
       const advice = flag === "classes" ? ". To import several manifests, name their folder" : "";
       throw new Error(`--${typedName} is specified twice${alias}${advice}`);
@@ -375,6 +375,7 @@ function readFlag(flag: string, text: string, command: ParsedCommand): Partial<P
   if (flag === REGION_COUNT_CLI_FLAG) return {axes: [...axes, parseRegionCountAxis(text)]};
 
   if (flag === "columns") return {columns: {...command.columns, ...cliFlagDefinitions.columns.read(text, name)}};
+  if (flag === "cells") return {cells: {...command.cells, ...cliFlagDefinitions.cells.read(text, name)}};
 
   const definition = flagsByName.get(flag);
   if (definition?.value === "FILE...") return {[definition.key]: [...(command[definition.key as "fio"] ?? []), text]};
@@ -432,16 +433,21 @@ function findConflict(command: ParsedCommand): string | undefined {
   const mismatch = implied.find((entry) => entry.format !== format);
   if (mismatch) return `${mismatch.flag} requires --format ${mismatch.format}`;
 
+  const importFlag = findImportFlag(command);
   if (
-    command.columns &&
+    importFlag &&
     !(command.lists ?? command.book ?? command.fleet) &&
     !command.positionals.some((file) => SPREADSHEET_FILE.test(file))
   )
-    return "--columns requires a fleet list, or a file for --classes, --existing-hosts, --vm-sizes, --milestones or --price-file";
+    return `--${importFlag} requires a fleet list, or a file for --classes, --existing-hosts, --vm-sizes, --milestones or --price-file`;
   if (out === "") return `--out requires a ${name === "config" ? "directory" : "file"} name`;
   if (force && out === undefined && job === undefined) return "--force requires --out";
   return conflictChecks[name]?.(command);
 }
+
+/** Returns the first flag of a command that says how to read an imported file. */
+export const findImportFlag = (command: ParsedCommand): string | undefined =>
+  (["columns", "cells", "sheets", "encoding"] as const).find((flag) => command[flag]);
 
 /** The flags that cannot be combined with --job, each with the reason for the error message. */
 const jobConflicts = {

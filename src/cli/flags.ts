@@ -1,12 +1,13 @@
 // Defines the CLI's commands and every flag that is not a scenario setting, each with its parser and help text.
 
-import {parseColumnMapping} from "../importers/table/fields.js";
+import {parseCellRules, parseColumnMapping} from "../importers/table/fields.js";
 import type {ParameterDistribution} from "../lib/analyses/risk/distributions.js";
 import {parseSimulationSetting} from "../lib/analyses/risk/link.js";
 import {parseDistribution} from "../lib/analyses/risk/overrides.js";
 import type {DistributionOverridesByParameterId} from "../lib/analyses/risk/parameters.js";
 import {parseSweepShard, sweepFormats} from "../lib/analyses/sweep/rows.js";
 import {parsePartialDate} from "../lib/common/text/dates.js";
+import {parseEncoding} from "../lib/common/text/encodings.js";
 import {parseLocalizedNumber} from "../lib/common/text/numbers.js";
 import {
   findChoiceByIdOrLabel,
@@ -15,6 +16,7 @@ import {
   throwInvalidValue,
   unwrapParseResult
 } from "../lib/common/text/parse.js";
+import {parseSheetNames} from "../lib/common/text/sheets.js";
 import {cloudsWithPublicPriceList} from "../lib/inputs/catalog/price-books.js";
 import {capacityLimitSeverities, type LimitSeverity} from "../lib/inputs/catalog/vocabulary.js";
 import {scenarioFields} from "../lib/inputs/scenario/fields.js";
@@ -128,6 +130,13 @@ export const cliFlagDefinitions = {
   columns: defineFlag(parseColumnMapping, "LIST", `${SINGLE_SCENARIO_COMMANDS} compare`)`
     Correct the column mapping of an imported list or quote, as HEADING=FIELD pairs such as
     "Site=name,Size=workers,Status=ignore".`,
+  cells: defineFlag(parseCellRules, "LIST", `${SINGLE_SCENARIO_COMMANDS} compare`)`
+    Settle whole columns of a fleet list, as HEADING=RULE pairs such as "Nodes=sum,Masters=3". For cells such as
+    "healthy: 5, danger: 1", the rule is sum or one of the words. For cells without a number, it is a number or skip.`,
+  sheets: defineFlag(parseSheetNames, "LIST", `${SINGLE_SCENARIO_COMMANDS} compare`)`
+    Sheets to read from the fleet workbook, or else from the other imported file, such as "Americas,Europe".`,
+  encoding: defineFlag(parseEncoding, "NAME", `${SINGLE_SCENARIO_COMMANDS} compare`)`
+    Encoding of an imported table that is not Unicode, such as windows-1250, shift_jis or euc-kr. Default: the likeliest.`,
   confirmPrices: defineFlag(splitCommaSeparatedList, "LIST", `${SINGLE_SCENARIO_COMMANDS} compare`)`
     Suppress the warning for custom prices that differ from the built-in price by a factor of 100 or more.
     Accepts price IDs or "all".`,

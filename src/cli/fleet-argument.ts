@@ -1,10 +1,10 @@
 // Resolves the file in a command such as `headroom bom fleet.csv`, which is a fleet list or a saved plan.
 
 import {isObject, tryParseJson} from "../lib/common/text/parse.js";
-import {isManifest, isWebPage, isYaml} from "../lib/inputs/scenario/file-kinds.js";
+import {hasAlignedTable, isManifest, isWebPage, isYaml} from "../lib/inputs/scenario/file-kinds.js";
 import {newPlanSettings} from "../lib/inputs/scenario/scale-tiers.js";
 import {findSettingKey} from "../lib/inputs/scenario/short-forms.js";
-import type {ParsedCommand} from "./arguments.js";
+import {findImportFlag, type ParsedCommand} from "./arguments.js";
 import type {CliEnvironment} from "./environment.js";
 import {SPREADSHEET_FILE} from "./mistakes.js";
 import {isScenarioLink} from "./saved-scenario.js";
@@ -40,7 +40,7 @@ export function isFleetList(path: string, files: CliEnvironment): boolean {
     return !/\.(?:json|ya?ml|html)$/i.test(path);
   }
   if (isWebPage(text)) return false;
-  if (isManifest(text) || /^\s*(?:\[|- |---\s+- )/.test(text)) return true;
+  if (isManifest(text) || hasAlignedTable(text) || /^\s*(?:\[|- |---\s+- )/.test(text)) return true;
 
   // An API's response can also have "clusters" or "name", but a scenario has no list of clusters.
   const json = tryParseJson(text);
@@ -59,13 +59,13 @@ export function isFleetList(path: string, files: CliEnvironment): boolean {
  * @throws Error if a flag names another file of the same kind
  */
 export function resolveFleetArgument(command: ParsedCommand, files: CliEnvironment): ParsedCommand {
-  const {fleet, scenario, approvedFile, lists, input, columns, book} = command;
+  const {fleet, scenario, approvedFile, lists, input, book} = command;
   if (fleet === undefined) return command;
 
   if (!isFleetList(fleet, files)) {
     if (scenario !== undefined) throw new Error(`${fleet} is a saved plan, so it cannot be combined with --scenario`);
-    if (columns && !(lists ?? book))
-      throw new Error(`--columns requires a list to import, but ${fleet} is a saved plan`);
+    const flag = findImportFlag(command);
+    if (flag && !(lists ?? book)) throw new Error(`--${flag} requires a list to import, but ${fleet} is a saved plan`);
     return {...command, scenario: fleet};
   }
 

@@ -3,11 +3,13 @@
 import {sort} from "d3-array";
 import type {Geography} from "../importers/fleet/geography.js";
 import type {ImportedFleet} from "../importers/fleet/imported-fleet.js";
-import {type ImportableScenarioFieldKey, importScenarioFieldFromFile} from "../importers/lists.js";
+import {type ImportableScenarioFieldKey, importScenarioFieldFromFile, inspectList} from "../importers/lists.js";
 import {readGitOpsFolder} from "../importers/manifests/gitops-folder.js";
 import {describeRecount} from "../importers/manifests/render-command.js";
+import {CellError} from "../importers/table/cell-numbers.js";
 import {normalizeColumnHeading} from "../importers/table/column-mapping.js";
 import {buildInventoryParseOptions, describeInventoryFormatAndColumns} from "../importers/table/list.js";
+import {formatInventoryImportMessage} from "../importers/table/messages.js";
 import {getErrorMessage} from "../lib/common/text/parse.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
@@ -31,17 +33,22 @@ export async function importScenarioListsFromFiles(
   {scenario, geography, onFleet}: ImportContext,
   files: CliEnvironment
 ): Promise<ScenarioInput> {
-  const {lists = {}, columns = {}} = command;
+  const {lists = {}, columns = {}, cells = {}, encoding} = command;
   const input: ScenarioInput = {};
   const appliedPairs = new Set<string>();
+  const fleetHeadings: string[] = [];
 
   // A cluster list can set the regions that hosts are assigned to, so it comes first.
   const entries = Object.entries(lists) as [ImportableScenarioFieldKey, string][];
-  for (const [key, file] of sort(entries, ([key]) => key !== "classes")) {
+  for (const [position, [key, file]] of sort(entries, ([key]) => key !== "classes").entries()) {
     const isArgument = key === "classes" && file === command.fleet;
     const {provider, regions, hostedControlPlanes} = command.input;
     const options = {
       columns,
+      cells,
+      encoding,
+      sheets: position ? undefined : command.sheets,
+      today: command.today ?? files.today,
       scenario: {...scenario, ...input},
       geography,
       isLegacy: !isArgument,
@@ -53,6 +60,9 @@ export async function importScenarioListsFromFiles(
         (provider ?? regions ?? hostedControlPlanes ?? command.scenario ?? command.approvedFile) !== undefined
     };
     const label = isArgument ? file : `${formatFlagAsTyped(key, command)} ${file}`;
+    const log = (lines: readonly string[]) => {
+      for (const line of lines) files.log(`${label}: ${line}`);
+    };
     try {
       const folder = key === "classes" && files.readManifests(file);
       const contents = folder
@@ -64,10 +74,10 @@ export async function importScenarioListsFromFiles(
         notes,
         totals,
         fleet
-      } = importScenarioFieldFromFile(key, contents, files.loadOperationsTables(), options);
-      const summary = [...describeInventoryFormatAndColumns(layout), ...notes, `total: ${totals}`];
-      if (fleet?.recount) summary.push(describeRecount(fleet.recount));
-      for (const line of summary) files.log(`${label}: ${line}`);
+      } = importOrExplain(log, key, contents, files.loadOperationsTables(), options);
+      log([...describeInventoryFormatAndColumns(layout), ...notes, `total: ${totals}`]);
+      if (fleet?.recount) log([describeRecount(fleet.recount)]);
+      if (fleet) fleetHeadings.push(...layout.columns.map(({heading}) => normalizeColumnHeading(heading)));
       for (const {heading, field} of layout.columns) appliedPairs.add(`${normalizeColumnHeading(heading)}=${field}`);
       // These depend on the scenario that the flags apply to, so `ImportedFleet.tabulate()` supplies them later.
       const {profileGrowth: _growth, regionMachines: _machines, ...settings} = imported;
@@ -82,6 +92,9 @@ export async function importScenarioListsFromFiles(
     }
   }
 
+  const unsettled = Object.entries(cells).find(([heading]) => !fleetHeadings.includes(normalizeColumnHeading(heading)));
+  if (unsettled) throw new Error(`--cells ${unsettled.join("=")}: no fleet list has that heading`);
+
   const unused = Object.entries(columns).find(
     ([heading, field]) => !appliedPairs.has(`${normalizeColumnHeading(heading)}=${field}`)
   );
@@ -92,4 +105,22 @@ export async function importScenarioListsFromFiles(
     files.log(problem);
   }
   return input;
+}
+
+/** Imports a list. If it is refused, this first prints the columns and the notes that led to the refusal. */
+function importOrExplain(
+  log: (lines: readonly string[]) => void,
+  ...list: Parameters<typeof inspectList>
+): ReturnType<typeof importScenarioFieldFromFile> {
+  try {
+    return importScenarioFieldFromFile(...list);
+  } catch (error) {
+    // A file without columns fails here with the same error.
+    const [key, , tables] = list;
+    const {layout, notes} = inspectList(...list);
+    log(layout.columns.length ? [...describeInventoryFormatAndColumns(layout), ...notes] : notes);
+    if (key === "classes" && error instanceof CellError && error.lacksNumber)
+      log([formatInventoryImportMessage(tables, "clusters/settle", {heading: error.column.heading})]);
+    throw error;
+  }
 }

@@ -80,7 +80,12 @@ export async function createCliInvocation(
 
   // Compared plans can open the same price file, so print each warning only once.
   const log = memoize(files.log);
-  const importOptions = {columns: command.columns, scenario: importScenario};
+  const importOptions = {
+    columns: command.columns,
+    encoding: command.encoding,
+    sheets: command.lists ? undefined : command.sheets,
+    scenario: importScenario
+  };
   const readPriceFile = memoize(async () => {
     const {buildPriceTableParseOptions} = await import("../importers/quotes/quote.js");
     return files.readTable(

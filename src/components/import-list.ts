@@ -1,16 +1,11 @@
 // Reads a list that the user chose, dropped or pasted, and opens its preview. It loads on demand.
 
-import {mapFleetList} from "../importers/fleet/read-list.js";
-import {type ImportableScenarioFieldKey, importScenarioFieldFromFile} from "../importers/lists.js";
-import type {FieldIdByColumnHeading} from "../importers/table/fields.js";
-import {
-  buildInventoryParseOptions,
-  detectInventoryFormatAndColumns,
-  type InventoryImportOptions
-} from "../importers/table/list.js";
+import {type ImportableScenarioFieldKey, importScenarioFieldFromFile, inspectList} from "../importers/lists.js";
+import {buildInventoryParseOptions, type ImportChoices, type InventoryImportOptions} from "../importers/table/list.js";
 import type {InventoryImportLookupTables} from "../importers/table/messages.js";
+import type {DecodedTableText} from "../lib/common/text/files.js";
 import {isObject, tryParseJson} from "../lib/common/text/parse.js";
-import {decodeTableFile} from "../lib/common/text/table-file.js";
+import {decodeTableFile, decodeTextTable} from "../lib/common/text/table-file.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {toRows} from "../lib/inputs/scenario/fleet/rows.js";
 import {describeShrinkingRows} from "../lib/inputs/scenario/fleet/table.js";
@@ -21,6 +16,7 @@ import type {ScenarioChangeHandler} from "./inputs.js";
 import {loadLocator} from "./places.js";
 import {multiSettingDropdownsByField} from "./settings/combined-selects.js";
 import {readBrowserStorage, writeBrowserStorage} from "./state/browser-storage.js";
+import {getTodayIsoDate} from "./state/today.js";
 
 export interface ListImport {
   readonly key: ImportableScenarioFieldKey;
@@ -48,11 +44,6 @@ export async function previewList({
   apply,
   onImported
 }: ListImport): Promise<void> {
-  const contents = Array.isArray(file)
-    ? await (await import("./import-folder.js")).readUploadedFolder(file)
-    : await decodeTableFile(await readUploadedBytes(file), buildInventoryParseOptions(key, tables));
-  const source = "text" in contents ? contents.text : contents;
-
   const context = getContext();
   const isFleet = key === "classes";
   const geography =
@@ -61,14 +52,21 @@ export async function previewList({
       : undefined;
   // The site always shows a provider, even if it is the default.
   const plan: ScenarioInput = context ? {provider: context.scenario.provider, ...context.input} : {};
-  const getOptions = (columns: FieldIdByColumnHeading): InventoryImportOptions => ({
-    columns,
+  const getOptions = (choices: ImportChoices): InventoryImportOptions => ({
+    ...choices,
     scenario: plan,
-    geography
+    geography,
+    today: getTodayIsoDate()
   });
-  const mapFleet = isFleet
-    ? (columns: FieldIdByColumnHeading) => mapFleetList(source, tables, getOptions(columns))
-    : undefined;
+  const getSpec = (choices: ImportChoices) => buildInventoryParseOptions(key, tables, getOptions(choices));
+
+  const bytes = Array.isArray(file) ? new Uint8Array() : await readUploadedBytes(file);
+  const opened = Array.isArray(file)
+    ? await (await import("./import-folder.js")).readUploadedFolder(file)
+    : await decodeTableFile(bytes, getSpec({}));
+  const decoded: Partial<DecodedTableText> = "text" in opened ? opened : {};
+  const getContents = (choices: ImportChoices) =>
+    choices.encoding ? decodeTextTable(bytes, getSpec(choices)) : opened;
   const storageKey = `columns.${key}`;
 
   openImportPreview({
@@ -78,12 +76,13 @@ export async function previewList({
     skipsIfClear: isPasted,
     // The plan remembers the columns of its cluster list. Release 0.10.0 kept those in the browser too.
     remembered: isFleet && plan.fleetColumns ? undefined : readRememberedColumns(storageKey),
-    mapFleet,
-    inspect: (columns) =>
-      (mapFleet?.(columns) ?? detectInventoryFormatAndColumns(source, key, tables, getOptions(columns))).layout,
-    read(columns, edits) {
+    sheets: decoded.sheets,
+    encoding: decoded.encoding,
+    inspect: (choices) => inspectList(key, getContents(choices), tables, getOptions(choices)),
+    read(choices, edits) {
+      const contents = getContents(choices);
       const importInto = (scenario: ScenarioInput) =>
-        importScenarioFieldFromFile(key, contents, tables, {...getOptions(columns), edits, scenario});
+        importScenarioFieldFromFile(key, contents, tables, {...getOptions(choices), edits, scenario});
       const first = importInto(plan);
       const resets = context && getProviderResets(first.input, context);
       // The old provider's managed control planes must not decide how machines are counted.
@@ -94,7 +93,7 @@ export async function previewList({
         const problem = apply({...resets, ...imported.input});
         if (problem) throw new Error(problem.replace(/\.$/, ""));
         const headings = imported.layout.columns.map(({heading}) => heading);
-        if (!isFleet) writeBrowserStorage(storageKey, JSON.stringify({headings, columns}));
+        if (!isFleet) writeBrowserStorage(storageKey, JSON.stringify({headings, columns: choices.columns ?? {}}));
         onImported(imported.totals);
       };
       return {...imported, notes: shrinking ? [shrinking, ...imported.notes] : imported.notes, apply: applyImport};

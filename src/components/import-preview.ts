@@ -2,8 +2,8 @@
 
 import {html} from "htl";
 import type {ImportedFleet} from "../importers/fleet/imported-fleet.js";
-import {OpenQuestionError, type Question} from "../importers/fleet/questions.js";
-import type {MappedList} from "../importers/fleet/read-list.js";
+import {type Answer, mergeChoices, OpenQuestionError, type Question} from "../importers/fleet/questions.js";
+import type {ListInspection} from "../importers/lists.js";
 import {CellError} from "../importers/table/cell-numbers.js";
 import {
   type FieldIdByColumnHeading,
@@ -11,11 +11,19 @@ import {
   type InventoryFileKind,
   inventoryFieldsByFileKind
 } from "../importers/table/fields.js";
-import type {DetectedFormatAndColumnMapping, RowEdit} from "../importers/table/list.js";
+import type {DetectedFormatAndColumnMapping, ImportChoices, RowEdit} from "../importers/table/list.js";
+import type {DecodedSheet} from "../lib/common/text/files.js";
 import {upperFirst} from "../lib/common/text/format.js";
 import {getErrorMessage} from "../lib/common/text/parse.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
-import {renderCellProblems, renderQuestion, renderResultingRows, renderRowKind} from "./import-rows.js";
+import {renderEncoding, renderSheets} from "./import-file.js";
+import {
+  renderCellProblems,
+  renderColumnRules,
+  renderQuestion,
+  renderResultingRows,
+  renderRowKind
+} from "./import-rows.js";
 
 /** The preview of an imported file that has been parsed but not yet applied to the scenario. */
 export interface FileImportAwaitingConfirmation {
@@ -25,7 +33,7 @@ export interface FileImportAwaitingConfirmation {
   readonly form?: HTMLFormElement;
   readonly notes: readonly string[];
   readonly input?: ScenarioInput;
-  readonly question?: Question | undefined;
+  readonly questions?: readonly Question[];
   readonly layout?: DetectedFormatAndColumnMapping | undefined;
   /**
    * Writes the imported data to the scenario, or throws if the result is invalid. If it is absent, the dialog's confirm
@@ -51,11 +59,13 @@ export interface ImportPreviewOptions {
   readonly skipsIfClear?: boolean;
   readonly applyLabel: string;
   /** Parses the file for the preview, with the user's corrections. Throws if the file is invalid. */
-  readonly read: (columns: FieldIdByColumnHeading, edits: Edits) => FileImportAwaitingConfirmation;
-  /** Maps the columns of a cluster list. With it, the dialog also shows the list's rows, and can correct its cells. */
-  readonly mapFleet?: ((columns: FieldIdByColumnHeading) => MappedList) | undefined;
-  /** Detects the file's format and columns after parsing has failed, so that the user can fix the column mapping. */
-  readonly inspect: (columns: FieldIdByColumnHeading) => DetectedFormatAndColumnMapping | undefined;
+  readonly read: (choices: ImportChoices, edits: Edits) => FileImportAwaitingConfirmation;
+  /** Reads the file as far as its columns, so that the user can correct them even if parsing fails. */
+  readonly inspect: (choices: ImportChoices) => Partial<ListInspection>;
+  /** The sheets to choose from, if the file has several. */
+  readonly sheets?: readonly DecodedSheet[] | undefined;
+  /** The encoding in which the file was opened, if it is not Unicode. */
+  readonly encoding?: string | undefined;
 }
 
 /**
@@ -64,11 +74,13 @@ export interface ImportPreviewOptions {
  * @throws Error if the file is so malformed that it has no columns to show
  */
 export function openImportPreview(options: ImportPreviewOptions): void {
-  const {fileName, list, skipsIfClear, applyLabel, inspect, mapFleet} = options;
-  let corrections = recallColumns(options);
+  const {fileName, list, skipsIfClear, applyLabel, inspect, sheets, encoding} = options;
+  let corrections: ImportChoices = {columns: recallColumns(options)};
   let edits: Edits = {};
   let pending: FileImportAwaitingConfirmation | undefined;
   const cellErrors = new Map<string, CellError>();
+  /** The questions that the user answered. They stay on screen, so that an answer can be changed. */
+  const answered = new Map<string, Question>();
 
   const choices = html`<div></div>`;
   const result = html`<div role="status"></div>`;
@@ -79,15 +91,39 @@ export function openImportPreview(options: ImportPreviewOptions): void {
     <h2 tabindex="-1" autofocus>Import ${fileName}</h2>${choices}${result}${rows}${mapping}
     <div class="row">${applyButton}<button type="button" onclick=${() => dialog.close()}>Cancel</button></div></dialog>`;
 
-  const showError = (error: unknown) => {
+  const showError = (error: unknown, notes: readonly string[] = []) => {
     pending = undefined;
     applyButton.disabled = true;
     const message = omitFlags(getErrorMessage(error));
-    result.replaceChildren(html`<p class="message">${fileName}: ${message}. No settings were changed.</p>`);
+    result.replaceChildren(
+      html`<p class="message">${fileName}: ${message}. No settings were changed.</p>`,
+      renderNotes(notes)
+    );
+  };
+  const correct = (choices: ImportChoices) => {
+    corrections = mergeChoices(corrections, choices);
+    refresh();
   };
   const correctColumns = (columns: FieldIdByColumnHeading) => {
-    corrections = {...corrections, ...columns};
-    refresh();
+    answered.clear();
+    correct({columns});
+  };
+  // Another sheet or encoding has other rows and headings.
+  const reopen = (choices: ImportChoices) => {
+    answered.clear();
+    cellErrors.clear();
+    edits = {};
+    correct(choices);
+  };
+  const answer = (question: Question, chosen: Answer) => {
+    answered.set(question.text, {...question, chosen});
+    corrections = withoutAnswers(corrections, question);
+    correct(chosen.choices);
+  };
+  const settleColumn = (heading: string, rule: string) => {
+    const {[heading]: _, ...cells} = corrections.cells ?? {};
+    corrections = {...corrections, cells: rule ? {...cells, [heading]: rule} : cells};
+    setTimeout(refresh);
   };
   const editRow = (place: string, edit: RowEdit) => {
     edits = {...edits, [place]: edit};
@@ -105,7 +141,10 @@ export function openImportPreview(options: ImportPreviewOptions): void {
 
   function update(): void {
     const {preview, error, invalid} = readAroundCells(options, corrections, edits);
-    const question = error instanceof OpenQuestionError ? error.question : preview?.question;
+    const open = error instanceof OpenQuestionError ? error.question : undefined;
+    const current = open ? [open] : (preview?.questions ?? []);
+    const questions = new Map([...answered, ...current.map((question) => [question.text, question] as const)]);
+    const inspection = tryInspect();
     for (const each of invalid) cellErrors.set(`${each.row.place}:${each.column.index}`, each);
     const problems = [...cellErrors.values()]
       .map((each) => ({error: each, isOpen: invalid.includes(each)}))
@@ -114,24 +153,36 @@ export function openImportPreview(options: ImportPreviewOptions): void {
     pending = invalid.length ? undefined : preview;
     applyButton.disabled = !pending?.apply;
     if (preview) {
-      const notes = preview.notes.map((note) => html`<li>${upperFirst(omitFlags(note)).replace(/(?<!\.)$/, ".")}</li>`);
       const shown = invalid.length
         ? html`<p><strong>${preview.totals}</strong> in the other rows</p>`
         : renderTotals(preview);
-      result.replaceChildren(shown, preview.form ?? "", notes.length && !invalid.length ? html`<ul>${notes}</ul>` : "");
-    } else if (question || invalid.length) result.replaceChildren();
-    else showError(error);
+      result.replaceChildren(shown, preview.form ?? "", renderNotes(invalid.length ? [] : preview.notes));
+    } else if (open || invalid.length) result.replaceChildren(renderNotes(inspection.notes ?? []));
+    else showError(error, inspection.notes);
 
-    const fleet = mapFleet?.(corrections);
+    const [fleet, otherTable] = inspection.lists ?? [];
     choices.replaceChildren(
-      fleet?.columns.length && !fleet.source.isFromObjects ? renderRowKind(fleet, correctColumns) : "",
-      question ? renderQuestion(question, correctColumns) : "",
+      sheets ? renderSheets(sheets, inspection.sheets ?? corrections.sheets ?? [], reopen) : "",
+      encoding ? renderEncoding(corrections.encoding ?? encoding, reopen) : "",
+      fleet?.columns.length && !otherTable && !fleet.source.isFromObjects ? renderRowKind(fleet, correctColumns) : "",
+      ...Array.from(questions.values(), (question) => renderQuestion(question, (chosen) => answer(question, chosen))),
+      renderColumnRules([...cellErrors.values()], corrections.cells ?? {}, settleColumn),
       problems.length ? renderCellProblems(problems, edits, editRow) : ""
     );
     rows.replaceChildren(fleet && preview?.input ? renderResultingRows(preview.input) : "");
-    const layout = preview?.layout ?? inspect(corrections);
+    const layout = preview?.layout ?? inspection.layout;
     const correctColumn = (heading: string, field: string) => correctColumns({[heading]: field});
     mapping.replaceChildren(layout?.columns.length ? renderColumnMapping(layout, list, correctColumn) : "");
+  }
+
+  /** Once the dialog is open, a choice that makes the file unreadable only shows its error. */
+  function tryInspect(): Partial<ListInspection> {
+    try {
+      return inspect(corrections);
+    } catch (error) {
+      if (!dialog.open) throw error;
+      return {};
+    }
   }
 
   applyButton.addEventListener("click", () => {
@@ -159,17 +210,18 @@ const MAX_INVALID_CELLS = 10;
 
 /** Reads a list. The rows of a cluster list that have an invalid cell are set aside, so that the rest can be shown. */
 function readAroundCells(
-  {read, mapFleet}: ImportPreviewOptions,
-  columns: FieldIdByColumnHeading,
+  {read, list}: ImportPreviewOptions,
+  choices: ImportChoices,
   edits: Edits
 ): {preview?: FileImportAwaitingConfirmation; error?: unknown; invalid: CellError[]} {
   const invalid: CellError[] = [];
   for (;;) {
     const skips = Object.fromEntries(invalid.map(({row}) => [row.place, {isSkipped: true}]));
     try {
-      return {preview: read(columns, {...edits, ...skips}), invalid};
+      return {preview: read(choices, {...edits, ...skips}), invalid};
     } catch (error) {
-      if (!mapFleet || !(error instanceof CellError) || invalid.length === MAX_INVALID_CELLS) return {error, invalid};
+      if (list !== "classes" || !(error instanceof CellError) || invalid.length === MAX_INVALID_CELLS)
+        return {error, invalid};
       invalid.push(error);
     }
   }
@@ -177,8 +229,24 @@ function readAroundCells(
 
 function recallColumns({remembered, inspect}: ImportPreviewOptions): FieldIdByColumnHeading {
   if (!remembered || !Object.keys(remembered.columns).length) return {};
-  const found = inspect(remembered.columns)?.columns.map(({heading}) => heading) ?? [];
+  const found = inspect({columns: remembered.columns}).layout?.columns.map(({heading}) => heading) ?? [];
   return remembered.headings.every((heading) => found.includes(heading)) ? remembered.columns : {};
+}
+
+/** Takes back every answer to a question, so that another one can apply. */
+function withoutAnswers(choices: ImportChoices, {answers}: Question): ImportChoices {
+  const keep = (key: "columns" | "cells") =>
+    Object.fromEntries(
+      Object.entries(choices[key] ?? {}).filter(
+        ([heading]) => !answers.some((answer) => answer.choices[key]?.[heading])
+      )
+    );
+  return {...choices, columns: keep("columns"), cells: keep("cells")};
+}
+
+function renderNotes(notes: readonly string[]): HTMLElement | string {
+  const items = notes.map((note) => html`<li>${upperFirst(omitFlags(note)).replace(/(?<!\.)$/, ".")}</li>`);
+  return items.length ? html`<ul>${items}</ul>` : "";
 }
 
 /** Renders the preview's first line. If clusters were left out, it says so, and gives the command that counts them. */
@@ -193,7 +261,10 @@ function renderTotals({totals, fleet}: FileImportAwaitingConfirmation): HTMLElem
 
 /** Removes the CLI's way to follow a message's advice. */
 const omitFlags = (message: string) =>
-  message.replace(/ \(--(?:columns ".*?"|currency|existing-hosts|milestones|provider[^)]*)\)/g, "");
+  message.replace(
+    / \(--(?:(?:columns|cells|sheets) ".*?"|sheets|encoding|currency|existing-hosts|milestones|provider[^)]*)\)/g,
+    ""
+  );
 
 const MAX_EXAMPLE_LENGTH = 40;
 

@@ -1,8 +1,10 @@
 // Renders the parts of a cluster list's preview: what a row is, a question, the cells to correct and the resulting rows.
 
+import {groups} from "d3-array";
 import {html} from "htl";
-import type {Question} from "../importers/fleet/questions.js";
-import type {MappedList} from "../importers/fleet/read-list.js";
+import {SKIP} from "../importers/fleet/cell-rules.js";
+import type {MappedList} from "../importers/fleet/map-list.js";
+import type {Answer, Question} from "../importers/fleet/questions.js";
 import {chooseRowKind, type RowKind, rowKindLabels} from "../importers/fleet/row-kinds.js";
 import type {CellError} from "../importers/table/cell-numbers.js";
 import type {FieldIdByColumnHeading} from "../importers/table/fields.js";
@@ -26,13 +28,38 @@ export function renderRowKind({kind, set}: MappedList, choose: ChooseColumns): H
   return html`<label class="row-kind">Each row is a ${select}</label>`;
 }
 
-export function renderQuestion({text, answers, chosen}: Question, choose: ChooseColumns): HTMLElement {
+export function renderQuestion({text, answers, chosen}: Question, choose: (answer: Answer) => void): HTMLElement {
   const options = answers.map(
     (answer) =>
-      html`<label><input type="radio" name="answer" value=${answer.label} checked=${answer === chosen} onchange=${() => choose(answer.columns)}>
-        <span>${answer.label}: <strong>${answer.totals}</strong></span></label>`
+      html`<label><input type="radio" name=${text} value=${answer.label} checked=${answer === chosen} onchange=${() => choose(answer)}>
+        <span>${answer.label}${answer.totals && ": "}<strong>${answer.totals}</strong></span></label>`
   );
   return html`<fieldset class="import-question"><legend>${text}</legend>${options}</fieldset>`;
+}
+
+/** Renders a text box and a Skip checkbox for each column in which several cells have no number. */
+export function renderColumnRules(
+  errors: readonly CellError[],
+  rules: Readonly<Record<string, string>>,
+  onChange: (heading: string, rule: string) => void
+): HTMLElement | string {
+  const columns = groups(
+    errors.filter(({lacksNumber}) => lacksNumber),
+    ({column}) => column.heading
+  );
+  const lines = columns.flatMap(([heading, {length}]) => {
+    if (length < 2) return [];
+    const label = `Every ${heading} cell without a number`;
+    const rule = rules[heading] ?? "";
+    const input = html<HTMLInputElement>`<input type="text" inputmode="numeric" name=${label} aria-label=${label}
+      disabled=${rule === SKIP} value=${Number(rule) >= 0 ? rule : ""}>`;
+    input.addEventListener("change", () => onChange(heading, input.value.trim()));
+    const skip = html<HTMLInputElement>`<input type="checkbox" name=${`Skip ${label}`} checked=${rule === SKIP}
+      aria-label=${`Skip every row without a number for ${heading}`}>`;
+    skip.addEventListener("change", () => onChange(heading, skip.checked ? SKIP : ""));
+    return html`<li><strong>${label}</strong>${input}<label>${skip} Skip rows</label></li>`;
+  });
+  return lines.length ? html`<ul class="import-cells" aria-label="Columns to settle">${lines}</ul>` : "";
 }
 
 /** An invalid cell, which stays listed after the user corrects it. */

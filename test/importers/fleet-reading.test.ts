@@ -5,8 +5,8 @@ import {range} from "d3-array";
 import {describe, expect, test} from "vitest";
 import {loadBuiltInPlaces} from "../../src/data/tables.js";
 import {parseClusterList} from "../../src/importers/fleet/clusters.js";
-import {mapFleetList} from "../../src/importers/fleet/read-list.js";
 import {chooseRowKind} from "../../src/importers/fleet/row-kinds.js";
+import {mapFleetFile} from "../../src/importers/fleet/workbook.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {toRows} from "../../src/lib/inputs/scenario/fleet/rows.js";
 import {completeScenario} from "../../src/lib/inputs/scenario/scenario.js";
@@ -109,8 +109,8 @@ describe("a doubt", () => {
     ["cluster", "Cluster,Pool,Nodes|a,x,4|a,y,9", "2 clusters and 13 machines"]
   ] as const)("about the rows is settled by choosing %s", (kind, list, totals) => {
     const text = lines(list);
-    const columns = chooseRowKind(kind, mapFleetList(text, operations, {}).set);
-    expect(mapFleetList(text, operations, {columns}).kind).toBe(kind);
+    const columns = mapFleetFile(text, operations, {}).lists.map(({set}) => chooseRowKind(kind, set))[0];
+    expect(mapFleetFile(text, operations, {columns}).lists[0]?.kind).toBe(kind);
     expect(parseClusterList(text, operations, {columns}).totals).toBe(totals);
   });
 });

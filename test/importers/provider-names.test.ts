@@ -68,9 +68,9 @@ describe("the import notes", () => {
   });
 
   test("warn if a list without regions names another provider than the plan's", () => {
-    const list = "name,provider,nodes\na,AWS EKS,5";
-    expect(listNotes(list)).toEqual([expect.stringContaining("names AWS, but the plan uses Nutanix")]);
-    expect(listNotes(list, {provider: "aws"})).toEqual([]);
+    const list = "name,provider,nodes\na,AWS,5";
+    expect(listNotes(list)).toContainEqual(expect.stringContaining("names AWS, but the plan uses Nutanix"));
+    expect(listNotes(list, {provider: "aws"}).join()).not.toContain("AWS");
   });
 
   test("warn if --regions keeps the providers from being imported", async () => {

@@ -30,8 +30,8 @@ export function openVendorQuoteImportPreview(
     fileName,
     list: "quote",
     applyLabel: "Use this server",
-    inspect: (columns) => detectInventoryFormatAndColumns(text, "quote", tables, {columns}).layout,
-    read(columns) {
+    inspect: ({columns}) => ({layout: detectInventoryFormatAndColumns(text, "quote", tables, {columns}).layout}),
+    read({columns}) {
       const quote = parseVendorQuote(text, book, tables, {columns, scenario});
       if (!quote) throw new Error("is not a quote without its description and unit price columns");
 

@@ -18,9 +18,9 @@ import {listChosenHubs} from "../../lib/inputs/scenario/region-references.js";
 import type {InventoryImportOptions, ParsedInventoryTable} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "../table/messages.js";
 import type {ImportedClusterProfile} from "./cluster-rows.js";
+import {hasSavedFleet, selectsProvider} from "./place-columns.js";
 import {recognizeProvider} from "./provider-names.js";
 import {toRegionName} from "./region-spellings.js";
-import {hasSavedFleet} from "./text-columns.js";
 
 /** The provider and region settings that a list implies, with notes for the user. */
 export interface FleetLocation {
@@ -44,9 +44,18 @@ export function locateRows(
   clusters: readonly ImportedClusterProfile[],
   table: ParsedInventoryTable,
   tables: InventoryImportLookupTables,
-  {scenario = {}, keepsRegions, isLegacy}: InventoryImportOptions
+  options: InventoryImportOptions
 ): FleetLocation {
+  const {scenario = {}, keepsRegions, isLegacy} = options;
   const placements = clusters.map(readPlacement).filter(({region}) => region);
+  const isAllManaged = clusters.every((cluster) => cluster.row.isManaged && readPlacement(cluster).provider);
+  if (!placements.length && isAllManaged && selectsProvider(options)) {
+    const {settings = {}, regionOf} = detectLocation(clusters, false);
+    const isSet = !settings.regions && settings.provider === scenario.provider;
+    const notes = isSet ? [] : describeProviders(clusters, settings, scenario, tables);
+    return {settings: adoptRegions(settings, scenario), regionOf, notes};
+  }
+
   const derived = deriveRegions(placements);
   const isChosen = table.layout.columns.some(({field, isExplicit}) => field === "region" && isExplicit && !table.tool);
   // Release 0.10.0 replaced the regions of a saved plan only if the provider was known.

@@ -11,6 +11,8 @@ import {
   isMeanField
 } from "../../lib/inputs/scenario/parse.js";
 import type {ParsedInventoryRow, ParsedInventoryTable} from "../table/list.js";
+import {namesExternal, namesSelfManaged} from "./control-plane-types.js";
+import {isServiceCell} from "./managed.js";
 import type {FleetTable} from "./read-list.js";
 import {groupByCluster, isControlPlaneRow} from "./reshape.js";
 
@@ -38,22 +40,13 @@ export function getSelfManagedControlPlaneMachines(scenario: ScenarioInput): num
   return scenario.controlPlaneMachines || scenarioFields.controlPlaneMachines.default;
 }
 
-/** Matches managed services and hosted control planes. A cloud's name alone, such as "Azure", does not imply either. */
-const EXTERNAL_CONTROL_PLANE =
-  /\b(?:aks|eks|gke|oke|lke|doks|iks|kamaji|hypershift|k0smotron|kubermatic|kkp)\b|^(?:managed|hosted)$|(?:azure|elastic) ?(?:container|kubernetes) ?service|(?:google|oracle|oci) ?(?:container|kubernetes) ?engine/i;
-/** Matches distributions that run on control plane machines, including on-premises editions of managed services. */
-const MACHINE_CONTROL_PLANE =
-  /\b(?:rke[12]?|k3s|kubeadm|talos|eks[- ](?:a|d|anywhere|distro)|gke on|self[- ](?:managed|hosted))\b|rancher ?kubernetes ?engine/i;
-
-/** Matches a cell such as "EKS" or "aks-prod", but not a sentence that mentions a service. */
-const MANAGED_SERVICE = /^(?:amazon |aws |azure |google |[\w-]+-)?(?:aks|eks|gke|oke)(?:[-_][\w-]+| [\w.]+)?$/i;
 const INSTANCE_TYPE =
   /^(?:Standard_[A-Z]\w+|[a-z]\d[a-z-]*\.(?:\d*x?large|medium|small|metal)|[a-z]\d[a-z]?-(?:standard|high[a-z]+|custom)-\d\S*)$/;
 
 /** Returns the control plane machines that a row's provider implies, or `undefined` if it implies no count. */
-function inferControlPlaneMachines({cell}: ParsedInventoryRow, scenario: ScenarioInput): number | undefined {
-  if (MACHINE_CONTROL_PLANE.test(cell("provider"))) return getSelfManagedControlPlaneMachines(scenario);
-  return EXTERNAL_CONTROL_PLANE.test(cell("provider")) ? 0 : undefined;
+function inferControlPlaneMachines({cell, isManaged}: ParsedInventoryRow, scenario: ScenarioInput): number | undefined {
+  if (namesSelfManaged(cell("provider"))) return getSelfManagedControlPlaneMachines(scenario);
+  return isManaged || namesExternal(cell("provider")) ? 0 : undefined;
 }
 
 const isHosted = ({hostedControlPlanes = "managed"}: ScenarioInput) => hostedControlPlanes !== "managed";
@@ -64,7 +57,7 @@ const isHosted = ({hostedControlPlanes = "managed"}: ScenarioInput) => hostedCon
  */
 export function convertRowsToClusterProfiles(table: FleetTable, scenario: ScenarioInput): ImportedClusterProfile[] {
   const {rows, has, tool} = table;
-  const assumed = tool?.isManaged ? 0 : getAssumedControlPlaneMachines(scenario);
+  const assumed = tool?.service ? 0 : getAssumedControlPlaneMachines(scenario);
 
   // A list that marks some clusters as having no control plane describes a mixed fleet, so its counts are machines.
   const isMixedFleet = rows.some(
@@ -85,11 +78,7 @@ export function convertRowsToClusterProfiles(table: FleetTable, scenario: Scenar
   const mayBeCloudPools =
     hasPools && !table.hasKnownHeadings && !rows.some((row) => isControlPlaneRow(row, "nodePool"));
   const isManaged = ({cells}: ParsedInventoryRow) =>
-    cells.some(
-      (cell) =>
-        (MANAGED_SERVICE.test(cell) && !MACHINE_CONTROL_PLANE.test(cell)) ||
-        (mayBeCloudPools && INSTANCE_TYPE.test(cell))
-    );
+    cells.some((cell) => isServiceCell(cell) || (mayBeCloudPools && INSTANCE_TYPE.test(cell)));
   const getControlPlane = (row: ParsedInventoryRow) => {
     const inferred = inferControlPlaneMachines(row, scenario) ?? (listsOnlyWorkers && isManaged(row) ? 0 : undefined);
     return {machines: inferred ?? assumed, isPods: inferred === undefined ? replicasArePods : inferred === 0};
@@ -100,7 +89,7 @@ export function convertRowsToClusterProfiles(table: FleetTable, scenario: Scenar
       return interpretRow(row, table, machines, isPods);
     });
 
-  const hasOwnControlPlanes = !tool?.isManaged && !has("controlPlaneMachines") && !has("controlPlaneReplicas");
+  const hasOwnControlPlanes = !tool?.service && !has("controlPlaneMachines") && !has("controlPlaneReplicas");
   const countNodes = (pool: ParsedInventoryRow) =>
     parseCount(pool, "workers", has("workers") ? "workers" : "machines") ?? 0;
   return groupByCluster(rows, "nodePool").map((all) => {

@@ -11,10 +11,16 @@ import {parseLocations} from "../../lib/inputs/scenario/locations.js";
 import {sumClustersAndMachinesInProfiles} from "../../lib/inputs/scenario/parse.js";
 import {CellError} from "../table/cell-numbers.js";
 import type {ColumnToFieldMapping} from "../table/column-mapping.js";
-import {type FieldIdByColumnHeading, IGNORE_COLUMN, inventoryFieldsByFileKind} from "../table/fields.js";
-import type {InventoryImportOptions, InventoryImportResult, ParsedInventoryRow} from "../table/list.js";
+import {IGNORE_COLUMN} from "../table/fields.js";
+import type {
+  DetectedFormatAndColumnMapping,
+  ImportChoices,
+  InventoryImportOptions,
+  InventoryImportResult,
+  ParsedInventoryRow
+} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "../table/messages.js";
-import type {ListSource} from "../table/raw-table.js";
+import {rememberChoices} from "./choices.js";
 import {locateObjects, locateRows} from "./cluster-regions.js";
 import type {ImportedClusterProfile} from "./cluster-rows.js";
 import {convertRowsToClusterProfiles, getSelfManagedControlPlaneMachines} from "./cluster-rows.js";
@@ -22,23 +28,26 @@ import {formatControlPlaneType} from "./control-plane-types.js";
 import type {ClusterEntry, ClusterList} from "./fleet-rows.js";
 import {tabulateClusters} from "./fleet-rows.js";
 import {describeImportedFleet, type ImportedFleet} from "./imported-fleet.js";
-import {createQuestion, describeAnswers, formatColumnChoices, OpenQuestionError, type Question} from "./questions.js";
+import {describeUncountable} from "./map-list.js";
 import {
-  describeUncountable,
-  type FleetTable,
-  findUnitAmbiguity,
-  type MappedList,
-  mapFleetList,
-  readFleetTable
-} from "./read-list.js";
+  type Ambiguity,
+  createQuestion,
+  describeAnswers,
+  mergeChoices,
+  OpenQuestionError,
+  type Question
+} from "./questions.js";
+import {type FleetTable, readFleetTable} from "./read-list.js";
 import {mergeSpellings, unescapeFormula} from "./region-spellings.js";
 import {placeClusters} from "./sites.js";
+import {type FleetPart, readTargets} from "./targets.js";
+import {type FleetFile, type FleetSource, mapFleetFile} from "./workbook.js";
 
 export interface ClusterListResult extends InventoryImportResult<ClusterProfile[]> {
   readonly settings?: ScenarioInput;
   readonly fleet: ImportedFleet;
-  /** The question that the list raises, with the answer that was used. */
-  readonly question?: Question | undefined;
+  /** The questions that the list raises, each with the answer that was used. */
+  readonly questions: readonly Question[];
 }
 
 /**
@@ -48,29 +57,88 @@ export interface ClusterListResult extends InventoryImportResult<ClusterProfile[
  *   with the file name.
  */
 export function parseClusterList(
-  contents: ListSource,
+  contents: FleetSource,
   tables: InventoryImportLookupTables,
   options: InventoryImportOptions = {}
 ): ClusterListResult {
-  const {scenario = {}} = options;
-  const list = mapFleetList(contents, tables, options);
-  const table = list.hasRequiredFields ? readFleetTable(list, tables, options) : undefined;
-  const count = (choices: FieldIdByColumnHeading) => {
-    const answered = {...options, columns: {...options.columns, ...choices}};
-    const rows = readFleetTable(mapFleetList(contents, tables, answered), tables, answered);
-    return describeTotals(convertRowsToClusterProfiles(rows, scenario), tables);
+  const count = (choices: ImportChoices) => {
+    const answered = mergeChoices(options, choices);
+    const parts = readParts(mapFleetFile(contents, tables, answered), tables, answered);
+    return describeTotals(
+      parts.flatMap(({clusters}) => clusters),
+      tables
+    );
+  };
+  const questions: Question[] = [];
+  const assumptions: string[] = [];
+  const ask = (ambiguity: Ambiguity | undefined) => {
+    if (!ambiguity) return;
+    const question = createQuestion(ambiguity, count);
+    if (ambiguity.chosen === undefined) throw new OpenQuestionError(question, tables);
+    questions.push(question);
+    const params = {
+      answer: question.chosen?.label,
+      question: question.text,
+      answers: describeAnswers(question.answers, tables)
+    };
+    if (ambiguity.isAssumed) assumptions.push(formatInventoryImportMessage(tables, "clusters/assumed-answer", params));
   };
 
-  const ambiguity = table ? table.ambiguity : findUnitAmbiguity(list, tables);
-  const question = ambiguity && createQuestion(ambiguity, count, tables);
-  if (question && ambiguity.chosen === undefined) throw new OpenQuestionError(question, tables);
-  if (!table) throw new Error(describeUncountable(list, tables));
+  const file = mapFleetFile(contents, tables, options);
+  for (const ambiguity of [file.ambiguity, ...file.lists.flatMap(({ambiguities}) => ambiguities)]) ask(ambiguity);
+  const parts = readParts(file, tables, options);
+  for (const {table} of parts) ask(table.ambiguity);
 
-  const params = question && {question: question.text, answers: describeAnswers(question.answers, tables)};
-  const assumptions = ambiguity?.isAssumed
-    ? [formatInventoryImportMessage(tables, "clusters/assumed-scope", params)]
-    : [];
-  return {...convertTable({...table, warnings: [...assumptions, ...table.warnings]}, list, tables, options), question};
+  const isDecoded = typeof contents !== "string" && "encoding" in contents;
+  const choices = file.lists.reduce<ImportChoices>((all, list) => mergeChoices(all, list.choices), {
+    sheets: file.isChosen ? file.sheets : undefined,
+    encoding: isDecoded ? options.encoding : undefined
+  });
+  const converted = convertParts(
+    parts,
+    {...file, warnings: [...assumptions, ...(file.warnings ?? [])]},
+    choices,
+    tables,
+    options
+  );
+  return {...converted, questions: [...questions, ...converted.questions]};
+}
+
+/** @throws Error if a table has no counts, or an invalid cell */
+function readParts(
+  {lists}: FleetFile,
+  tables: InventoryImportLookupTables,
+  options: InventoryImportOptions
+): FleetPart[] {
+  return lists.map((list) => {
+    if (!list.hasRequiredFields) throw new Error(describeUncountable(list, tables));
+    const table = readFleetTable(list, tables, options);
+    return {list, table, clusters: convertRowsToClusterProfiles(table, options.scenario ?? {})};
+  });
+}
+
+/** Lists the columns of several tables, with each heading once. */
+export function joinLayouts(layouts: readonly DetectedFormatAndColumnMapping[]): DetectedFormatAndColumnMapping {
+  const byHeading = groups(
+    layouts.flatMap(({columns}) => columns),
+    ({heading}) => heading
+  );
+  return {
+    format: layouts[0]?.format ?? "",
+    columns: byHeading.flatMap(([, same]) => same.find(({field}) => field !== IGNORE_COLUMN) ?? same.slice(0, 1))
+  };
+}
+
+function joinTables(parts: readonly FleetPart[]): FleetTable {
+  const all = parts.map(({table}) => table);
+  return {
+    ...(all[0] as FleetTable),
+    has: (field) => all.some(({has}) => has(field)),
+    layout: joinLayouts(all.map(({layout}) => layout)),
+    emptySites: all.flatMap(({emptySites}) => emptySites),
+    notes: [...new Set(all.flatMap(({notes}) => notes))],
+    warnings: all.flatMap(({warnings}) => warnings)
+  };
 }
 
 function describeTotals(clusters: readonly ImportedClusterProfile[], tables: InventoryImportLookupTables): string {
@@ -79,15 +147,19 @@ function describeTotals(clusters: readonly ImportedClusterProfile[], tables: Inv
   return formatInventoryImportMessage(tables, "clusters/totals", {...sumClustersAndMachinesInProfiles(listed)});
 }
 
-function convertTable(
-  table: FleetTable,
-  list: MappedList,
+function convertParts(
+  parts: readonly FleetPart[],
+  file: FleetFile,
+  choices: ImportChoices,
   tables: InventoryImportLookupTables,
   options: InventoryImportOptions
 ): ClusterListResult {
   const {scenario = {}} = options;
-  const {notes, layout} = table;
-  const interpreted = convertRowsToClusterProfiles(table, scenario);
+  const table = joinTables(parts);
+  const {layout} = table;
+  const later = readTargets(parts, tables, options);
+  const notes = [...file.notes, ...table.notes];
+  const interpreted = parts.flatMap(({clusters}) => clusters);
   const allRows = interpreted.map(({profile}) => profile);
   const totals = describeTotals(interpreted, tables);
   for (const [assumption, clusters] of groups(interpreted, (cluster) => cluster.assumption)) {
@@ -101,13 +173,16 @@ function convertTable(
     ? [formatInventoryImportMessage(tables, "clusters/empty", {names: listQuotedRowNames(empty)})]
     : [];
   notes.push(...omissions);
+  omissions.push(...(file.omissions ?? []));
 
   const nonEmpty = interpreted.filter(({profile}) => !isEmpty(profile));
-  const hasNames = table.has("name") && (list.hasKnownHeadings || list.set.find("name")?.subject === "cluster");
-  const duplicates = groups(
-    hasNames ? nonEmpty : [],
-    ({profile, row}) => `${profile.name}:${list.kind === "cluster" ? "" : row.cell("region")}`
-  ).flatMap(([, same]) => same[1]?.profile ?? []);
+  const duplicates = parts.flatMap(({list: {set, kind, hasKnownHeadings}, clusters}) => {
+    const name = set.find("name");
+    return groups(
+      name && (hasKnownHeadings || name.subject === "cluster") ? clusters.filter(({profile}) => !isEmpty(profile)) : [],
+      ({profile, row}) => `${profile.name}:${kind === "cluster" ? "" : `${row.cell("region")}:${row.sheet}`}`
+    ).flatMap(([, same]) => same[1]?.profile ?? []);
+  });
   for (const [id, profiles] of [
     ["even", allRows.filter(hasEvenControlPlane)],
     ["twice", duplicates]
@@ -116,7 +191,8 @@ function convertTable(
       notes.push(formatInventoryImportMessage(tables, `clusters/${id}`, {names: listQuotedRowNames(profiles)}));
 
   const emptySites = table.emptySites.filter(({cell}) => cell("region")).map(toEmptySite);
-  const inListOrder = sort([...nonEmpty, ...emptySites], ({row}) => Number(row.place.replace(/\D/g, "")));
+  const positions = new Map(parts.flatMap(({list}) => list.source.rows).map(({place}, position) => [place, position]));
+  const inListOrder = sort([...nonEmpty, ...emptySites], ({row}) => positions.get(row.place));
   const sites = placeClusters(inListOrder, tables, options);
   const placed = sites.clusters.filter(({profile}) => profile.clusters > 0);
   const locate = table.source.isFromObjects ? locateObjects : locateRows;
@@ -127,9 +203,10 @@ function convertTable(
       formatInventoryImportMessage(tables, "clusters/many-regions", {max: scenarioFields.regions.maxItems})
     );
 
-  const entries = nonEmpty.map((cluster) =>
-    toClusterEntry(cluster, location.regionOf?.get(cluster.profile), list.columns)
-  );
+  const entries = nonEmpty.map((cluster) => ({
+    ...toClusterEntry(cluster, location.regionOf?.get(cluster.profile), layout.columns),
+    ...(later.growth && {growth: later.growth.get(cluster.profile)})
+  }));
   const groupNames = mergeSpellings(
     entries.map(({group = ""}) => group),
     scenario.classes?.map(({name}) => name) ?? [],
@@ -138,23 +215,32 @@ function convertTable(
   const clusterList: ClusterList = {
     clusters: entries.map((entry) => ({...entry, group: groupNames.get(entry.group ?? "")})),
     hasCounts: table.has("clusters") && !table.source.isFromObjects,
-    hasGrowth: table.has("growth"),
-    isGroupChosen: Object.values(list.choices).includes("group"),
+    hasGrowth: table.has("growth") || later.growth !== undefined,
+    isGroupChosen: Object.values(choices.columns ?? {}).includes("group"),
     keepsShares: options.keepsShares ?? false
   };
   const fleet: ImportedFleet = {
-    ...describeImportedFleet(placed, table.source, {omissions, warnings: table.warnings}, tables),
+    ...describeImportedFleet(
+      placed,
+      table.source,
+      {omissions, warnings: [...(file.warnings ?? []), ...table.warnings]},
+      tables
+    ),
+    targets: later.targets,
     tabulate: (plan) => tabulateClusters(clusterList, plan, tables).settings
   };
   notes.push(...sites.notes, ...location.notes, ...fleet.warnings.filter((warning) => !notes.includes(warning)));
 
   const type = options.suggestsFlags ? undefined : fleet.controlPlaneType;
   const changesType = type && type !== (scenario.hostedControlPlanes ?? "managed");
+  const remembered = rememberChoices(table.source.isFromObjects ? {} : choices, scenario);
+  if (!remembered.isComplete) notes.push(formatInventoryImportMessage(tables, "clusters/not-remembered"));
   const settings: ScenarioInput = {
     ...location.settings,
     ...(changesType && {hostedControlPlanes: type}),
     ...addLocations(sites.locations, location.settings, scenario),
-    ...rememberChoices(list, scenario)
+    ...later.settings,
+    ...remembered.settings
   };
   if (changesType)
     notes.push(formatInventoryImportMessage(tables, "clusters/type", {type: formatControlPlaneType(type)}));
@@ -163,8 +249,17 @@ function convertTable(
   const {classes, ...others} = {...settings, ...rows.settings};
   // A table's region column applies without setting the regions, if the plan has them already.
   if (location.unapplied && !hasRegionalProfiles({classes})) notes.push(location.unapplied);
-  notes.push(...rows.notes, ...listRowChanges(scenario.classes ?? [], classes));
-  return {value: [...classes], notes, totals, layout, fleet, ...(Object.keys(others).length > 0 && {settings: others})};
+  notes.push(...later.notes, ...rows.notes, ...listRowChanges(scenario.classes ?? [], classes));
+  const questions = later.question ? [later.question] : [];
+  return {
+    value: [...classes],
+    notes,
+    totals,
+    layout,
+    fleet,
+    questions,
+    ...(Object.keys(others).length > 0 && {settings: others})
+  };
 }
 
 const toEmptySite = (row: ParsedInventoryRow): ImportedClusterProfile => ({
@@ -183,17 +278,6 @@ function addLocations(
   const isImported = (entry: string) => regions.some(({name}) => name === getRegion(entry));
   const added = listed.filter((entry) => isImported(entry) && !parseLocations(regionLocations).has(getRegion(entry)));
   return added.length && regions.length > 1 ? {regionLocations: [...regionLocations.filter(isImported), ...added]} : {};
-}
-
-/** Returns the setting that repeats the user's column choices at the next import. */
-function rememberChoices({choices, source}: MappedList, {fleetColumns = ""}: ScenarioInput): ScenarioInput {
-  const own = Object.entries(choices).filter(
-    ([heading, field]) =>
-      !heading.includes("=") && (field === IGNORE_COLUMN || field in inventoryFieldsByFileKind.classes)
-  );
-  const text = formatColumnChoices(Object.fromEntries(own));
-  const fits = text.length <= scenarioFields.fleetColumns.maxLength;
-  return text && text !== fleetColumns && fits && !source.isFromObjects ? {fleetColumns: text} : {};
 }
 
 function toClusterEntry(

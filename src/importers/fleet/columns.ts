@@ -1,12 +1,12 @@
 // Describes the columns of a fleet list by their headings and cells, and holds their fields while those are chosen.
 
-import {sum} from "d3-array";
+import {sort, sum} from "d3-array";
 import {readAnnotatedCell} from "../table/annotated-cells.js";
 import {isNumericCell} from "../table/cell-numbers.js";
 import {type ColumnToFieldMapping, toStandardUnitFieldId} from "../table/column-mapping.js";
 import {IGNORE_COLUMN} from "../table/fields.js";
 import type {RawImportedTableRow} from "../table/raw-table.js";
-import {type Heading, readHeading, toWords} from "./headings.js";
+import {type Heading, namesIdentifier, readHeading, toWords} from "./headings.js";
 
 export interface Column extends Heading {
   readonly heading: string;
@@ -19,6 +19,8 @@ export interface Column extends Heading {
   readonly values: readonly number[];
   readonly isNumeric: boolean;
   readonly repeats: boolean;
+  /** The index of the column that gives the same count for today, if this one gives it for another date. */
+  readonly alternativeTo?: number;
 }
 
 /** Kubernetes supports 5,000 nodes, and few groups have more clusters. */
@@ -79,7 +81,7 @@ export function holdsCounts({isNumeric, values, filled, index, repeats, words, m
     numbers.every((value) => Number.isInteger(value) && value <= MAX_SMALL_COUNT) &&
     !numbers.every((value) => value >= 1_990 && value <= 2_100) &&
     !filled.some((cell) => /^0\d/.test(cell)) &&
-    !(index === 0 && (isSerial || /^(?:#|no|nr|n|)$/.test(words)))
+    !(index === 0 && (isSerial || !words || (words.length < 3 && namesIdentifier({words}))))
   );
 }
 
@@ -87,14 +89,33 @@ export function holdsCounts({isNumeric, values, filled, index, repeats, words, m
 export const isSumOf = (total: Column, parts: readonly Column[]): boolean =>
   parts.length > 1 && total.values.every((value, row) => value === sum(parts, ({values}) => values[row]));
 
-/** The columns of a list with their fields so far. A column that the user or a known tool mapped never changes. */
+/** Orders the candidates for a role by how well their cells fit it. Their headings break a tie. */
+export const rankColumns = (
+  columns: readonly Column[],
+  rateCells: (column: Column) => number | boolean,
+  rateHeading: (column: Column) => number | boolean
+): Column[] =>
+  sort(
+    columns,
+    (column) => -rateCells(column),
+    (column) => -rateHeading(column)
+  );
+
+export const countValues = ({filled}: Column): number => new Set(filled).size;
+
+/** Returns whether the value in one column determines that in another, as a city does its country. */
+export const liesWithin = (inner: Column, outer: Column): boolean =>
+  new Set(inner.cells).size === new Set(inner.cells.map((cell, row) => `${cell}\n${outer.cells[row]}`)).size;
+
+/** The columns of a list with their fields so far. A column gets a field once, and keeps it. */
 export class ColumnSet {
   readonly all: readonly Column[];
   readonly #mappings: Map<Column, ColumnToFieldMapping>;
 
-  constructor(mappings: readonly ColumnToFieldMapping[], rows: readonly RawImportedTableRow[]) {
-    this.#mappings = new Map(mappings.map((mapping) => [describeColumn(mapping, rows), mapping]));
-    this.all = [...this.#mappings.keys()];
+  /** @param mappings The fields that the user or a known tool chose, in the order of the columns. */
+  constructor(columns: readonly Column[], mappings: readonly ColumnToFieldMapping[]) {
+    this.#mappings = new Map(columns.map((column, position) => [column, mappings[position] as ColumnToFieldMapping]));
+    this.all = columns;
   }
 
   get mappings(): ColumnToFieldMapping[] {
@@ -120,9 +141,14 @@ export class ColumnSet {
     return this.getMapping(column).isExplicit;
   }
 
-  /** Lists the columns that have cells but no field, and that nobody chose to ignore. */
+  /** Lists the columns that have no field, that nobody chose to ignore, and that are not for another date. */
+  listFree(): Column[] {
+    return this.list(IGNORE_COLUMN).filter((column) => !this.isFixed(column) && column.alternativeTo === undefined);
+  }
+
+  /** Lists the free columns that have cells. */
   listSpare(): Column[] {
-    return this.list(IGNORE_COLUMN).filter((column) => column.filled.length > 0 && !this.isFixed(column));
+    return this.listFree().filter(({filled}) => filled.length > 0);
   }
 
   listNumbers(): Column[] {
@@ -135,7 +161,7 @@ export class ColumnSet {
 
   assign(field: string, ...columns: readonly (Column | undefined)[]): void {
     for (const column of columns)
-      if (column && !this.isFixed(column))
+      if (column && !this.isFixed(column) && this.getMapping(column).field === IGNORE_COLUMN)
         this.#mappings.set(column, {heading: column.heading, index: column.index, field, isExplicit: false});
   }
 }

@@ -1,16 +1,26 @@
 // Decides what each number in a fleet list counts: clusters, the nodes of one role, or all nodes.
 
 import {least, sum} from "d3-array";
-import {IGNORE_COLUMN} from "../table/fields.js";
-import {type Column, type ColumnSet, holdsCounts, isSumOf} from "./columns.js";
+import {type Column, type ColumnSet, holdsCounts, isSumOf, rankColumns} from "./columns.js";
+import {isForToday, TIMES} from "./dated-columns.js";
 import {type Geography, isPlace} from "./geography.js";
-import {isEnvironment, type Measure, namesNodes, readHeading, toSingular} from "./headings.js";
+import {
+  isEnvironment,
+  isPlainCount,
+  type Measure,
+  namesIdentifier,
+  namesNodes,
+  readHeading,
+  toSingular
+} from "./headings.js";
+import {recognizeProvider} from "./provider-names.js";
 
 export const CONTROL_PLANE_FIELDS = ["controlPlaneMachines", "controlPlaneReplicas"] as const;
 
 /** The units into which a cluster's nodes are divided. */
 const CLUSTER_PART = /^(?:zone|az|availability|pool|nodepool|node|group|rack)$/;
-const TIMES: readonly Column["time"][] = ["current", "unstated", "desired", "other"];
+/** Matches a control plane whose count does not say whether it is machines or pods. */
+const REPLICAS = /^(?:cp|control planes?|control plane (?:count|replicas))$/;
 const MAX_CONTROL_PLANE = 5;
 
 /** Returns whether the name column shows that each row is one cluster, or a part of one. */
@@ -25,12 +35,13 @@ export function namesClusters(set: ColumnSet): boolean {
  * @param title The text above the header, which can say what a pivot table counts.
  */
 export function assignCounts(set: ColumnSet, title: string, geography: Geography | undefined): void {
-  reopenTies(set);
+  assignPoolCounts(set);
   assignClusterCounts(set);
   assignRoles(set);
   assignTotalNodes(set);
   assignPivotCells(set, title, geography);
   assignUnits(set);
+  set.assign("clusters", set.find("clusters") ? undefined : set.listNumbers().find(({words}) => words === "count"));
 }
 
 /**
@@ -54,43 +65,83 @@ export function guessRoles(set: ColumnSet): Column[] {
   return bare;
 }
 
-/** Lists the spare columns that count something at the time that is closest to today. */
-function listCounting(set: ColumnSet, measure: Measure): Column[] {
-  const found = set.listNumbers().filter((column) => column.measure === measure && column.time !== "bound");
-  const time = least(found, (column) => TIMES.indexOf(column.time))?.time;
-  const nearest = found.filter((column) => column.time === time);
-  // The counts of several years are alternatives, and not parts.
-  return time === "other" && nearest.length > 1 ? [] : nearest;
+const holdsMachines = ({values}: Column): boolean => values.some((value) => value > 0);
+
+/**
+ * Lists the columns that count something at the time that is closest to today, best first. A plain heading such as
+ * "Nodes" counts even above cells that are not numbers, so that those are reported.
+ */
+export function listCounting(set: ColumnSet, measure: Measure): Column[] {
+  const about = set.listFree().filter((column) => column.measure === measure && column.time !== "bound");
+  const numeric = about.filter(({isNumeric}) => isNumeric);
+  // Without any number, a column about the control plane gives its type, and "Clusters" gives names.
+  const hasNumber = ({values, filled}: Column) => !filled.length || values.some((value) => value > 0);
+  const isPlain = (column: Column) =>
+    measure === "machines" || measure === "workers"
+      ? isPlainCount(column)
+      : hasNumber(column) && (isPlainCount(column) || column.words === "clusters");
+  const found = about.filter(
+    (column) => column.isNumeric || (isPlain(column) && !numeric.some((other) => !other.qualifier))
+  );
+
+  // A column of zeros does not give the size of a cluster, if another column can.
+  const isSize = measure === "machines" && !set.find("clusters");
+  const hasRival = isSize && [...numeric, ...listBareCounts(set)].some(holdsMachines);
+  const usable = found.filter((column) => !hasRival || !column.isNumeric || holdsMachines(column));
+
+  const time = least(usable, (column) => TIMES.indexOf(column.time))?.time;
+  return usable.filter((column) => column.time === time);
 }
 
-/** Known headings match without their digits, so "Nodes 2028" can beat "Nodes today", and tie with "Nodes". */
-function reopenTies(set: ColumnSet): void {
-  for (const column of set.list("clusters", "machines", "workers")) {
-    const isCurrent = ({measure, time, qualifier}: Column) =>
-      measure === column.measure && time === "current" && !qualifier;
-    if (column.time === "other" && set.listNumbers().some(isCurrent)) set.assign(IGNORE_COLUMN, column);
-  }
+/** Finds the column that plainly counts all nodes. */
+const findAllNodes = (set: ColumnSet): Column | undefined =>
+  set.find("machines") ?? rankSizes(listCounting(set, "machines").filter(isPlainCount))[0];
 
-  const isPivot = set.all.filter(({measure, time}) => measure === "clusters" && time === "unstated").length > 1;
-  for (const column of set.listNumbers()) {
-    const {supersededBy} = set.getMapping(column);
-    const winner = set.all.find(({index}) => index === supersededBy?.index);
-    if (!winner || !supersededBy?.isTie || set.isFixed(winner)) continue;
-    if (winner.time !== column.time || (isPivot && column.time === "unstated"))
-      set.assign(IGNORE_COLUMN, winner, column);
-  }
+/** Ranks the columns for one size. Beside a cluster count, a total more likely covers the row. */
+const rankSizes = (columns: readonly Column[]): Column[] =>
+  rankColumns(columns, holdsMachines, ({words, isTotal}) => Number(words === "machines") - Number(isTotal));
+
+/** Lists the unused columns that repeat the heading of a used count, with other numbers. Both could be meant. */
+export function findTwins(set: ColumnSet): Column[] {
+  const twins = set.list("clusters", "machines", "workers").map((used) => {
+    const isTwin = ({heading, cells}: Column) =>
+      heading.toLowerCase().startsWith(`${used.heading.toLowerCase()} (`) && cells.join() !== used.cells.join();
+    const others = set.listNumbers().filter((column) => column.words === used.words && isTwin(column));
+    return set.isFixed(used) ? [] : [used, ...others];
+  });
+  return twins.find(({length}) => length > 1) ?? [];
+}
+
+/** Maps the columns of an exported fleet table that describe a row's pools and its largest cluster. */
+function assignPoolCounts(set: ColumnSet): void {
+  const free = set.listFree().filter(({isNumeric, filled}) => isNumeric || !filled.length);
+  const pools = free.find(
+    ({subject, words}) => subject === "pool" && /^(?:# )?(?:mds|(?:node|machine) \S+s)$/.test(words)
+  );
+  if (!set.find("machineDeployments", "nodePool")) set.assign("machineDeployments", pools);
+  if (!set.find("largestWorkers"))
+    set.assign(
+      "largestWorkers",
+      free.find(({measure, words}) => measure === "workers" && words.endsWith("largest cluster"))
+    );
 }
 
 function assignClusterCounts(set: ColumnSet): void {
   if (set.find("clusters")) return;
   const found = listCounting(set, "clusters").filter(
-    (column) => !/\b(?:management|mgmt|hub)\b/.test(column.words) && (column.words !== "cluster" || column.index > 0)
+    (column) => !/\b(?:management|mgmt|hub)\b/.test(column.words) && column.words !== "cluster name"
   );
   const total = found.find((column) => column.isTotal || !column.qualifier);
   const parts = found.filter((column) => column !== total);
   const isSplit = !total || isSumOf(total, parts) || parts.every(({qualifier}) => !qualifier && !total.isTotal);
   const usesTotal = total && parts.length > 0 && isSumOf(total, parts);
   set.assign("clusters", ...(usesTotal ? parts : isSplit ? found : [total]));
+
+  // "Nodes per store" beside "Nodes per cluster" shows that the stores are further clusters.
+  const sizes = [...listCounting(set, "machines"), ...listCounting(set, "workers")];
+  const isOwnUnit = ({per}: Column) => per !== undefined && per !== "cluster" && !CLUSTER_PART.test(per);
+  if (found.length && found.every(({per}) => !per) && sizes.some(({per}) => per === "cluster"))
+    set.assign("clusters", ...sizes.filter(isOwnUnit).map(({per}) => findCounting(set, per)));
 }
 
 /** Maps the control plane, the workers and any further role. */
@@ -100,21 +151,34 @@ function assignRoles(set: ColumnSet): void {
   const perClusterFirst = (measure: Measure) => {
     const found = listCounting(set, measure);
     const perCluster = found.filter(({per}) => per);
-    return perCluster.length ? perCluster : found.filter((column) => !isSumOf(column, without(found, column)));
+    if (perCluster.length) return perCluster;
+    const parts = found.filter((column) => isPlainCount(column) || !isSumOf(column, without(found, column)));
+    return isPivot
+      ? found.filter((column) => !isSumOf(column, without(found, column)))
+      : rankColumns(parts, holdsMachines, isPlainCount);
   };
 
   // k3s and RKE2 call their control plane nodes servers.
   const hasAgents = set.all.some(({words, isNumeric}) => isNumeric && /\bagents?\b/.test(words));
   const servers = set.listNumbers().filter(({words}) => hasAgents && /^servers?(?: nodes| count)?$/.test(words));
   if (!set.find(...CONTROL_PLANE_FIELDS))
-    set.assign("controlPlaneMachines", ...choose([...perClusterFirst("controlPlane"), ...servers]));
+    for (const column of choose([...perClusterFirst("controlPlane"), ...servers]))
+      set.assign(REPLICAS.test(column.words) && !isPivot ? "controlPlaneReplicas" : "controlPlaneMachines", column);
+  // A list can give some control planes as machines, and others as replicas.
+  if (set.list(...CONTROL_PLANE_FIELDS).length === 1 && !set.isFixed(set.find(...CONTROL_PLANE_FIELDS) as Column)) {
+    const hasReplicas = Boolean(set.find("controlPlaneReplicas"));
+    const other = listCounting(set, "controlPlane").find(
+      (column) => isPlainCount(column) && !column.isTotal && REPLICAS.test(column.words) !== hasReplicas
+    );
+    set.assign(hasReplicas ? "controlPlaneMachines" : "controlPlaneReplicas", other);
+  }
 
   if (!set.find("workers")) {
     const found = perClusterFirst("workers");
     const whole = found.filter(({qualifier}) => !qualifier);
     // A part of the workers, such as "GPU workers", does not replace the nodes.
     const isPart =
-      !whole.length && found.length === 1 && set.find("machines") && !/agent|compute/.test(found[0]?.words ?? "");
+      !whole.length && found.length === 1 && findAllNodes(set) && !/agent|compute/.test(found[0]?.words ?? "");
     if (!isPart) set.assign("workers", ...choose(whole.length ? whole : found));
   }
 
@@ -133,11 +197,15 @@ function findOtherRoles(set: ColumnSet): Column[] {
   const workers = set.find("workers") as Column;
   const mapped = set.list("workers", "otherMachines", ...CONTROL_PLANE_FIELDS);
   const hasControlPlane = Boolean(set.find(...CONTROL_PLANE_FIELDS));
-  const spare = set.listNumbers().filter(({time}) => time !== "bound" && time !== "other");
+  const spare = set.listNumbers().filter(isForToday);
 
   const roles = spare.filter((column) => {
     if (/\bof which\b/.test(column.words)) return false;
-    if (column.measure === "otherRole" || (hasControlPlane && /^(?:ingress|odf|ceph)$/.test(column.words))) return true;
+    if (
+      column.measure === "otherRole" ||
+      (hasControlPlane && !column.isOtherQuantity && readHeading(`${column.words} nodes`).measure === "otherRole")
+    )
+      return true;
     if (!column.qualifier || column.isTotal) return false;
     if (column.measure === "workers") return Boolean(workers.qualifier);
     const exceedsWorkers = column.values.some((value, row) => value > (workers.values[row] ?? 0));
@@ -166,7 +234,8 @@ function assignTotalNodes(set: ColumnSet): void {
         return rest >= 0 && rest <= MAX_CONTROL_PLANE;
       });
     const totals = [...found, ...set.listNumbers().filter(({isTotal, measure}) => isTotal && measure === "amount")];
-    if (!set.find(...CONTROL_PLANE_FIELDS)) set.assign("machines", totals.find(leavesControlPlane));
+    const total = set.find(...CONTROL_PLANE_FIELDS) ? undefined : totals.find(leavesControlPlane);
+    set.assign("machines", total ?? findAllNodes(set));
     return;
   }
 
@@ -179,13 +248,24 @@ function assignTotalNodes(set: ColumnSet): void {
   else if (whole.length)
     set.assign(
       "machines",
-      whole.find((column) => isExactTotal(column, whole, counts)) ?? whole.find(({per}) => per) ?? whole[0]
+      findAllNodes(set) ??
+        whole.find((column) => isExactTotal(column, whole, counts)) ??
+        whole.find(({per}) => per) ??
+        rankSizes(whole)[0]
     );
   else if (!counts.length && !namesClusters(set) && parts.every(({qualifier}) => isEnvironment(qualifier)))
     set.assign("machines", ...parts);
   else if (parts.length === 1 || parts.every(namesNodes)) {
     set.assign("machines", parts[0]);
     set.assign("otherMachines", ...parts.slice(1));
+  }
+
+  // A column that is named for a provider, such as "Bare metal" beside "VMs", counts the machines on it.
+  const size = set.find("machines");
+  if (!counts.length && namesClusters(set) && !(size && isPlainCount(size))) {
+    const [first, ...rest] = listBareCounts(set).filter(({heading}) => recognizeProvider(heading));
+    set.assign(size ? "otherMachines" : "machines", first);
+    set.assign("otherMachines", ...rest);
   }
 }
 
@@ -226,9 +306,13 @@ function assignPivotCells(set: ColumnSet, title: string, geography: Geography | 
   }
 
   const captions = [set.all[0]?.isNumeric ? "" : (set.all[0]?.heading ?? ""), title].map(readHeading);
-  if (captions.some(({words}) => /\b(?:nodes|node count|machines|workers)\b/.test(words))) {
-    set.assign(namesClusters(set) ? "otherMachines" : "machines", ...cells);
+  if (
+    captions.some(
+      (caption) => namesNodes(caption) || caption.measure === "workers" || caption.words.includes("machines")
+    )
+  ) {
     set.assign("machines", cells[0]);
+    set.assign(namesClusters(set) ? "otherMachines" : "machines", ...cells);
   } else if (
     !namesClusters(set) &&
     captions.some(({words}) => /\bclusters\b|count of cluster|cluster count/.test(words))
@@ -246,45 +330,44 @@ export function findRegionHeadings(
   const names = counts.map(({heading}) => heading.replace(/\s*\b(?:clusters?|nodes)\b\s*/i, ""));
   const places = names.filter((name) => geography && isPlace(name, geography));
   const saysPlaces =
-    /\b(?:by|per|and) (?:site|region|location|dc|data ?cent)/i.test(title) && !names.some(isEnvironment);
+    title
+      .split(/\b(?:by|per|and) /i)
+      .slice(1)
+      .some((text) => ["site", "region"].includes(readHeading(text).subject ?? "")) && !names.some(isEnvironment);
   const isAcross = counts.length > 1 && !set.find("region") && (saysPlaces || 2 * places.length >= names.length);
   return new Map(isAcross ? counts.map((column, position) => [column, names[position] ?? ""]) : []);
 }
 
-/** Maps the column that counts the unit of another heading, as "Stores" does for "Nodes per store". */
-function assignUnits(set: ColumnSet): void {
-  const findCounting = (unit: string | undefined) =>
-    set.listNumbers().find((column) => {
-      const isCount = column.words !== unit && !column.per && !column.isOtherQuantity && column.time !== "other";
-      const isPart = unit !== undefined && CLUSTER_PART.test(unit) && !column.per;
-      return (
-        (isPart || (isCount && !/ (?:#|no|nr|number)$/.test(column.words))) &&
-        column.words
-          .split(" ")
-          .map(toSingular)
-          .includes(unit ?? "")
-      );
-    });
+/** Finds the column that counts the unit of another heading, as "Stores" does for "Nodes per store". */
+function findCounting(set: ColumnSet, unit = ""): Column | undefined {
+  return set.listNumbers().find((column) => {
+    const isCount = column.words !== unit && !column.isOtherQuantity && column.time !== "other";
+    const isPossible = CLUSTER_PART.test(unit) || (isCount && !namesIdentifier(column));
+    return isPossible && !column.per && column.words.split(" ").map(toSingular).includes(unit);
+  });
+}
 
+/** Maps the columns by which a count or a size is multiplied. */
+function assignUnits(set: ColumnSet): void {
   const count = set.find("clusters");
   const size = set.find("workers", "machines");
   const isPerPart = size?.per !== undefined && CLUSTER_PART.test(size.per);
-  if (isPerPart && !set.find("zones")) set.assign("zones", findCounting(size.per));
+  if (isPerPart && !set.find("zones")) set.assign("zones", findCounting(set, size.per));
   if (count) {
     const amount = count.per
       ? listCounting(set, "amount").find(({qualifier, isTotal}) => !qualifier && !isTotal)
       : undefined;
     if (count.per && !set.find("sites"))
-      set.assign("sites", findCounting(count.per) ?? listCounting(set, "sites")[0] ?? amount);
+      set.assign("sites", findCounting(set, count.per) ?? listCounting(set, "sites")[0] ?? amount);
     return;
   }
 
-  const counted = isPerPart ? undefined : findCounting(size?.per);
+  const counted = isPerPart ? undefined : findCounting(set, size?.per);
   set.assign("clusters", counted);
   if (counted || !size || (namesClusters(set) && !/\beach\b/.test(size.words))) return;
 
   // A size "each" needs something to multiply. Beside a name, a plain size is that of one cluster.
-  const bare = listBareCounts(set).filter(({time}) => time !== "other");
+  const bare = listBareCounts(set).filter(isForToday);
   const plurals = bare.filter(({words}) => /s$|\bcount$|^(?:#|no|number|anzahl)\b./.test(words));
   const isEach =
     size.per === "cluster" && !/\b(?:avg|average|mean)$|^(?:avg|average|mean) nodes$/.test(size.heading.toLowerCase());

@@ -3,17 +3,23 @@
 import {max, sum} from "d3-array";
 import {isNumericCell} from "../table/cell-numbers.js";
 import type {InventoryImportOptions} from "../table/list.js";
-import {formatInventoryImportMessage, type InventoryImportLookupTables} from "../table/messages.js";
+import {
+  formatInventoryImportMessage,
+  type InventoryImportLookupTables,
+  quoteHeadings,
+  toOneLine
+} from "../table/messages.js";
 import type {RawImportedTableRow as Row} from "../table/raw-table.js";
-import {type Column, type ColumnSet, estimateNumber, holdsCounts, isSumOf} from "./columns.js";
+import {type Column, type ColumnSet, countValues, estimateNumber, holdsCounts, isSumOf, liesWithin} from "./columns.js";
 import {CONTROL_PLANE_FIELDS, isProductOf} from "./count-columns.js";
+import {isForToday} from "./dated-columns.js";
 import {isEnvironment} from "./headings.js";
+import {holdsPlaces, PLACE_SUBJECTS} from "./place-columns.js";
 import {recognizeProvider} from "./provider-names.js";
+import {isStatusCell} from "./row-filters.js";
 import {getRowKind} from "./row-kinds.js";
 import {isClose, listStatedTotals, type SizeSeries} from "./scope.js";
-import {holdsPlaces} from "./text-columns.js";
 
-const PLACE_SUBJECTS: readonly string[] = ["region", "site", "city", "country"];
 const SIZE_FIELDS = ["machines", "workers", "otherMachines", ...CONTROL_PLANE_FIELDS];
 
 /** Lists the unused columns that could count clusters or nodes, and that the used ones do not add up to. */
@@ -21,7 +27,7 @@ export function listUnexplainedCounts(set: ColumnSet): Column[] {
   const counts = set.list("clusters");
   const sizes = set.list(...SIZE_FIELDS);
   const roles = set.find("workers") ? sizes.filter((column) => !set.list("machines").includes(column)) : sizes;
-  const spare = set.listNumbers().filter((column) => !column.isOtherQuantity && !set.getMapping(column).supersededBy);
+  const spare = set.listNumbers().filter((column) => !column.isOtherQuantity);
   const candidates = spare.filter((column) =>
     column.measure && column.measure !== "amount" ? column.subject !== "detail" : holdsCounts(column) || column.isTotal
   );
@@ -31,7 +37,7 @@ export function listUnexplainedCounts(set: ColumnSet): Column[] {
     const size = {values: column.values.map((_, row) => sum(roles, ({values}) => values[row]))};
     const peers = candidates.filter((other) => other !== column && !other.isTotal);
     return (
-      (used.length > 0 && (column.time === "bound" || (column.time === "other" && column.measure !== undefined))) ||
+      (used.length > 0 && (column.time === "bound" || (!isForToday(column) && column.measure !== undefined))) ||
       /\bof which\b/.test(column.words) ||
       [counts, roles].some((parts) => isSumOf(column, parts)) ||
       used.some(
@@ -53,22 +59,34 @@ function suggestField({measure, qualifier}: Column, set: ColumnSet): string | un
   return measure && !qualifier ? undefined : "otherMachines";
 }
 
+/**
+ * Returns whether a column whose heading says nothing could be a further role. Such a column stands beside the other
+ * roles, and either has a standard size or is missing from some clusters. A score or a price is neither.
+ */
+function mayBeRole({index, values}: Column, set: ColumnSet): boolean {
+  const roles = set.find("workers") ? set.list("workers", "otherMachines", ...CONTROL_PLANE_FIELDS) : [];
+  return roles.some((role) => Math.abs(role.index - index) === 1) && (values.includes(0) || new Set(values).size === 1);
+}
+
 /** Returns a note on each unused column that could be a count. Its advice states when it applies. */
 export function describeUnusedCounts(set: ColumnSet, tables: InventoryImportLookupTables): string[] {
   const counts = getRowKind(set) === "node" ? [] : listUnexplainedCounts(set);
-  return counts.map((column) => {
-    const field = suggestField(column, set);
-    return formatInventoryImportMessage(tables, "clusters/unused-count", {
-      heading: column.heading.replace(/\s+/g, " "),
-      isNodes: field === "otherMachines",
-      isControlPlane: field === "controlPlaneMachines",
-      isClusters: field === "clusters"
+  return counts
+    .filter((column) => (column.measure ? column.values.some(Boolean) : mayBeRole(column, set)))
+    .map((column) => {
+      const field = suggestField(column, set);
+      return formatInventoryImportMessage(tables, "clusters/unused-count", {
+        heading: toOneLine(column.heading),
+        isNodes: field === "otherMachines",
+        isControlPlane: field === "controlPlaneMachines",
+        isClusters: field === "clusters"
+      });
     });
-  });
 }
 
-const dividesDifferently = (a: Column, b: Column): boolean =>
-  [a, b].some(({cells}) => new Set(cells).size < new Set(a.cells.map((cell, row) => `${cell}\n${b.cells[row]}`)).size);
+const dividesDifferently = (a: Column, b: Column): boolean => !liesWithin(a, b) || !liesWithin(b, a);
+
+const namesPlace = ({subject}: Column): boolean => subject !== "state" && PLACE_SUBJECTS.includes(subject);
 
 /** Returns a note on the unused columns that could hold the regions. */
 export function describeOtherRegions(
@@ -77,13 +95,11 @@ export function describeOtherRegions(
   options: InventoryImportOptions
 ): string[] {
   const mayBePlace = (column: Column) => {
-    if (PLACE_SUBJECTS.includes(column.subject ?? "")) return true;
+    if (namesPlace(column)) return true;
     const isKnown =
       column.subject ||
-      column.filled.every(isNumericCell) ||
-      column.filled.some(
-        (cell) => isEnvironment(cell) || recognizeProvider(cell) || /^(?:yes|no|true|false)$/i.test(cell)
-      );
+      column.filled.every((cell) => isNumericCell(cell) || isStatusCell(cell)) ||
+      column.filled.some((cell) => isEnvironment(cell) || recognizeProvider(cell));
     return (
       !isKnown &&
       new Set(column.filled).size > 1 &&
@@ -96,19 +112,19 @@ export function describeOtherRegions(
       (column) => set.find("clusters") && !set.isFixed(column) && (!column.subject || holdsPlaces(column, options))
     );
   const region = set.find("region");
-  const countValues = ({filled}: Column) => new Set(filled).size;
   const isRival = (column: Column) =>
-    PLACE_SUBJECTS.includes(column.subject ?? "") &&
+    namesPlace(column) &&
+    (column.words !== "zone" || holdsPlaces(column, options)) &&
     countValues(column) > 1 &&
     (column.repeats || Boolean(set.find("clusters")));
   const rivals = [...set.listTexts(), ...set.list("city", "country")].filter(
     (column) => region && isRival(column) && dividesDifferently(column, region)
   );
   const places = options.keepsRegions ? [] : region ? rivals : [...set.listTexts().filter(mayBePlace), ...label];
-  const headings = places.map(({heading}) => heading.replace(/\s+/g, " "));
+  const headings = places.map(({heading}) => toOneLine(heading));
   if (!headings.length) return [];
   const params = {
-    headings: headings.map((heading) => `"${heading}"`),
+    headings: quoteHeadings(places),
     heading: headings.length > 1 ? "HEADING" : headings[0]
   };
   return [

@@ -2,6 +2,7 @@
 
 import type {Coordinates} from "../../lib/inputs/catalog/distance.js";
 import {type PlaceFinder, toPlaceKey} from "../../lib/inputs/catalog/gazetteer.js";
+import type {Place} from "../../lib/inputs/catalog/place-schemas.js";
 import {priceBookIds} from "../../lib/inputs/catalog/price-books.js";
 import {locateCloudRegion} from "../../lib/inputs/catalog/region-names.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
@@ -41,4 +42,16 @@ export function findPlaceKey(name: string, {findPlace}: Geography): string | und
   return names.map(toPlaceKey).includes(toPlaceKey(name))
     ? `${place.name}, ${place.state}, ${place.country}`
     : undefined;
+}
+
+/** Returns the state or province that a name or a code such as "GA" stands for. The gazetteer has those of two countries. */
+export const findState = (name: string, {findPlace}: Geography, countries = ["US", "Canada"]): Place | undefined =>
+  countries.map((country) => findPlace(`x, ${name}, ${country}`).place).find((place) => place?.kind === "state");
+
+/** Returns the cloud that has a region with some ID. */
+export function findCloud(name: string, {catalog}: Geography): string | undefined {
+  const id = [...catalog.cloudRegions.priced, ...catalog.cloudRegions.unpriced].find((row) =>
+    row.id.endsWith(`/${name}`)
+  )?.id;
+  return id?.split("/")[0];
 }

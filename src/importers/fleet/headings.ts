@@ -1,6 +1,8 @@
 // Reads a heading of a fleet list word by word: what its column counts and per what, or what its text names.
 
+import {range} from "d3-array";
 import {memoize} from "../../lib/common/engine/memoize.js";
+import {findCurrencyMentions} from "../quotes/quote-currency.js";
 
 /** What a number counts. An `amount`, such as "Qty", counts whatever its row stands for. */
 export type Measure = "controlPlane" | "workers" | "otherRole" | "machines" | "clusters" | "sites" | "amount";
@@ -18,7 +20,10 @@ export interface Heading {
   readonly isTotal: boolean;
   /** The words that limit the count to a part, such as "prod" or "gpu". */
   readonly qualifier: string;
-  readonly time: "current" | "unstated" | "desired" | "other" | "bound";
+  /** A `dated` count has only a date. Words such as "planned" and "previous" make it an `other` one. */
+  readonly time: "current" | "unstated" | "desired" | "dated" | "other" | "bound";
+  /** The last month of the period that the heading names, such as "2028-12" for "FY28". */
+  readonly date: string | undefined;
   /** Whether the heading names another quantity, such as memory or a price. */
   readonly isOtherQuantity: boolean;
   /** The size that the heading gives its clusters, as in "Small (3 nodes)". */
@@ -43,6 +48,15 @@ const COUNT =
 const TOTAL =
   "totals? totale totales totaal totalt sum overall combined gesamt insgesamt summe razem celkem toplam всего 合計 总 総 총";
 const CURRENT = "current currently today now actual existing running live active deployed aktuell";
+const OTHER_TIME = `\\d+_(?:months?|years?|mo|m|yrs?) y\\d+ new(?=_\\S+s$|$) added planned plan target forecast projected future
+  expected next last previous eoy change delta geplant retired decommissioned`;
+
+const MONTHS = range(12).map((month) => new Date(2000, month).toLocaleString("en-US", {month: "long"}).toLowerCase());
+const PERIOD = `q[1-4]|${MONTHS.map((name) => `${name}|${name.slice(0, 3)}`).join("|")}`;
+/** Matches "2027", "fy28", "dec 2026", "q3 27", "2027 06" or "mar". It captures the year and the period on either side. */
+const DATE = anyOf(
+  `(?:(${PERIOD})_)?(?:[fc]y_(?:20)?|20|(?<=(?:${PERIOD})_))(\\d\\d)[aef]?(?:\\s(${PERIOD}|0[1-9]|1[0-2])(?:\\s\\d\\d)?)? ${PERIOD}`
+);
 
 /** The first match applies, so "master nodes" are not all nodes. */
 const wordsByMeasure: Readonly<Record<Measure, RegExp>> = {
@@ -50,7 +64,7 @@ const wordsByMeasure: Readonly<Record<Measure, RegExp>> = {
     "masters? masterknoten (?:head|manager|management|mgmt)(?=_nodes?) control_planes? ctrl_planes? control controllers? ctrl cps? maitres? maestros? mestres? masterow steuer\\S+ plano_de_control\\S* plan_de_controle マスター? コントロールプレーン 主 控制 마스터 мастер\\S*"
   ),
   workers: anyOf(
-    "workers? workerknoten agents? computes? data_plane trabajadores trabajo travail\\S* trabalh\\S+ arbeit\\S+ workerow robocz\\S+ ワーカー? 工作 워커 воркер\\S* рабоч\\S+"
+    "workers? ^w(?=_desired) workerknoten agents? computes? data_plane trabajadores trabajo travail\\S* trabalh\\S+ arbeit\\S+ workerow robocz\\S+ ワーカー? 工作 워커 воркер\\S* рабоч\\S+"
   ),
   otherRole: anyOf("etcd infra infrastructure(?=_nodes?) (?:storage|odf|ceph|ingress|router|gateway)(?=_nodes?)"),
   machines: anyOf(`${NODE} ${MACHINE} (?:cluster|pool|group)_size`),
@@ -61,10 +75,12 @@ const wordsByMeasure: Readonly<Record<Measure, RegExp>> = {
 
 /** The first match applies, so a "cluster region" is a region. */
 const wordsBySubject = {
+  state: anyOf("^(?:state|province)(?:_(?:per|or)?_(?:state|province|code))?$"),
   detail: anyOf(`versions? release notes? comments? remarks? description owners? contact manager email url ip address
-    status state(?!_province) phase health age date timestamp created updated os image cni kernel runtime namespace subscription account
+    status state phase health age date timestamp created updated os image cni kernel runtime namespace subscription account
     resource_group cost_cent(?:er|re) labels?(?<!row_labels) tags? time_zone bemerkung\\S* kommentar`),
-  pool: anyOf("pools? node_(?:pool|group)s? (?:worker|machine|instance)_(?:group|set|pool|deployment)s? asg"),
+  pool: anyOf("pools? node_(?:pool|group)s? (?:worker|machine|instance)_(?:group|set|pool|deployment)s? asg mds"),
+  provider: anyOf("^(?:provider|driver|distribution|(?:control_plane|cluster)_type)$"),
   role: anyOf("roles? rolle rol function (?:node|machine|host|server)_(?:type|kind)"),
   flavor: anyOf("flavou?r sku shape (?:instance|vm|node)_(?:type|size|class) hardware model"),
   kind: anyOf("types? typ tipo class category format size profile template archetype tier"),
@@ -72,7 +88,7 @@ const wordsBySubject = {
   region: anyOf(
     "regions? zona regione regiao regio geo geography continent territory market area リージョン 区域 地域 地区 리전 регион"
   ),
-  site: anyOf(`site dc data_cent(?:er|re) location campus facility colo pop metro hub rz rechenzentrum standort ubicacion sede
+  site: anyOf(`site ^zone$ dc data_cent(?:er|re) location campus facility colo pop metro hub rz rechenzentrum standort ubicacion sede
     sitio cpd localisation emplacement locatie lokalizacja local plant factory werk office building terminal district province county premises hall
     room port airport station mine yard venue gebaude batiment edificio provincia hosted hosting where miejsce sijainti plats konum lokalita площадка цод 拠点 机房 数据中心 データセンター 위치`),
   city: anyOf("city town stadt ort ville ciudad cidade citta stad plaats miasto 城市"),
@@ -84,14 +100,14 @@ const wordsBySubject = {
 
 const OTHER_QUANTITY = anyOf(
   `v?cpus? cores? gpus? memory mem ram disks? storage [kmgt]i?b [kmg]bps pods? namespaces? apps?
-  applications? services? users? versions? cost costs price spend budget usd eur gbp % percent utili[sz]ation id ids ip age
+  applications? services? users? versions? cost costs price spend budget % percent utili[sz]ation id ids ip age
   hours days months year date ports? latency ms rtt kw watts? pools? groups? zones? azs? racks? type name os code zip postcode
   latitude longitude growth add_ons? licen[sc]es? priority sla`,
   "g"
 );
 const FILLER = anyOf(
-  `${CLUSTER} ${NODE} ${MACHINE} ${COUNT} ${TOTAL} ${CURRENT} of de di der van the all k8s kubernetes workload grand
-  avg average mean typical approx est estimated each size desired ready masters? control_planes? cps? workers?`,
+  `${CLUSTER} ${NODE} ${MACHINE} ${COUNT} ${TOTAL} ${CURRENT} ${OTHER_TIME} of de di der van the all k8s kubernetes workload grand replicas
+  avg average mean typical approx est estimated each size ^w(?=_desired) desired ready masters? control_planes? cps? workers?`,
   "g"
 );
 const ENVIRONMENT =
@@ -105,8 +121,11 @@ const EACH = anyOf(
 const ASIDE = / (?:incl\w*|inkl\w*|including|with|excl\w*|exkl\w*|without|w per o) .*/;
 const NODES_EACH = /\b(\d+|single|one|two|three) (?:nodes?|knoten)\b/;
 const numbersByWord: Readonly<Record<string, number>> = {single: 1, one: 1, two: 2, three: 3};
-/** Matches a heading such as "Store no.", whose numbers are identifiers. */
-const IDENTIFIER = /^(?:cluster|site|store|shop|branch|plant|location|restaurant|filiale?) (?:#|no|nr|num|number)$/;
+
+/** The words that a heading can run together, as in "workernodecount". */
+const COMPOUND_PART =
+  /(?:cluster|node|worker|master|machine|plane|pool|group|deployment|replica)s?|knoten|noder|anzahl|count|naam|name|number|num|of|total|control|cp|agent|compute|display/g;
+const COMPOUND = new RegExp(`\\b(?:${COMPOUND_PART.source}){2,4}\\b`, "g");
 
 /** Converts text such as "AvgNodes/Cluster" to "avg nodes per cluster". */
 export function toWords(text: string): string {
@@ -115,16 +134,14 @@ export function toWords(text: string): string {
     .normalize()
     .replace(/(?<=[a-z])(?=[A-Z][a-z](?!B))|(?<=[a-z]{2})(?=[A-Z])|(?<=[A-Z]{2})(?=[A-Z][a-z]{2})/g, " ")
     .toLowerCase()
-    .replace(/\(s\)| \(\d+\)$/g, "")
+    .replace(/\(s\)| \(\d+\)$|^u_/g, "")
     .replace(/[à-ž]/g, (letter) => ({œ: "oe", ł: "l", ø: "avg"})[letter] ?? letter.normalize("NFD").charAt(0))
     .replace(
       /クラスター?|ノード|マスター?|ワーカー?|コントロールプレーン|[集叢][群集]|[节節][点點]|工作|控制|클러스터|노드|마스터|워커|数(?!据)|[总総#%]/g,
       " $& "
     )
-    .replace(
-      /\b(cluster|knoten|node|worker|master)(?=anzahl|count|nodes?\b|noder|naam|name)|\b(?:num|total)(?=nodes|clusters|workers)/g,
-      "$& "
-    )
+    .replace(COMPOUND, (compound) => compound.replace(COMPOUND_PART, "$& "))
+    .replace(/(?<=\p{L}{3})(?=20\d\d)/gu, " ")
     .replaceAll("/", " per ")
     .replace(/[^\p{L}\d%#]+/gu, " ")
     .trim();
@@ -137,6 +154,43 @@ export const isEnvironment = (text: string): boolean => ENVIRONMENT.test(toWords
 /** Returns whether a heading counts Kubernetes nodes, which take precedence over servers, VMs and hosts. */
 export const namesNodes = ({words}: Heading): boolean => anyOf(NODE).test(words);
 
+/** Returns whether a heading starts with a kind of store. Unlike a site, a store is seldom a region. */
+export const namesStores = ({words}: Heading): boolean => {
+  const [first = ""] = words.split(" ");
+  return wordsByMeasure.sites.test(first) && !wordsBySubject.site.test(toSingular(first));
+};
+
+/** Returns whether a heading ends like "Store no." or "Site code", so that its cells only identify things. */
+export const namesIdentifier = ({words}: Pick<Heading, "words">): boolean =>
+  /(?:^| )(?:#|no|nr|num|number|id|code)$|^n$/.test(words);
+
+/** Returns whether a heading is only the noun for all nodes, the workers or the control plane. */
+export const isPlainCount = (heading: Heading): boolean =>
+  !heading.qualifier &&
+  !heading.per &&
+  heading.time === "unstated" &&
+  (heading.measure === "machines"
+    ? heading.words === "machines" || (namesNodes(heading) && heading.words !== "node")
+    : heading.measure === "workers" || heading.measure === "controlPlane");
+
+/** The headings that can only name a row, from the likeliest. */
+export const NAME_HEADINGS = ["name", "cluster name", "cluster", "display name", "class", "kind", "ci name"];
+
+/** Returns whether a heading is that of a node pool's name, even in a list that has one pool per cluster. */
+export const namesNodePool = (heading: Heading): boolean =>
+  heading.subject === "pool" && heading.words.startsWith("node") && /(?:pool|group|name)$/.test(heading.words);
+
+/** Lists the fields that some headings imply by themselves. They identify a header, before any cell is read. */
+export function listImpliedFields(names: readonly string[]): string[] {
+  if (names.some((name) => name.length < 4 && Number(name) > 0)) return [];
+  return names.map(readHeading).flatMap((heading) => {
+    if (NAME_HEADINGS.includes(heading.words) && !heading.per) return "name";
+    if (namesNodePool(heading)) return "nodePool";
+    const isDated = heading.time === "dated" && isPlainCount({...heading, time: "unstated"});
+    return isPlainCount(heading) || isDated ? (heading.measure ?? []) : [];
+  });
+}
+
 /** Counts the headings in a row that say something about a fleet. */
 export const countFleetHeadings = (names: readonly string[]): number =>
   names.map(readHeading).filter(({measure, subject}) => measure ?? subject).length;
@@ -148,7 +202,9 @@ export function readHeading(text: string): Heading {
   const words = size ? `${before.replace(NODES_EACH, "").replace(/\beach\b/, "")} clusters`.trim() : before;
   const unit = after && (wordsByMeasure.clusters.test(after) ? "cluster" : toSingular(after.split(" ")[0] ?? ""));
 
-  const found = findMeasure(words);
+  // In JSON, "pools.count" is the sum of the pools' sizes.
+  const isPoolSum = text.toLowerCase().endsWith("pools.count");
+  const found = isPoolSum ? "workers" : findMeasure(words);
   const excludesControlPlane = / (?:ex[ck]l\w*|without|w per o) (?:the )?(?:control|master|cp)/.test(all);
   return {
     words,
@@ -158,13 +214,15 @@ export function readHeading(text: string): Heading {
       : (Object.keys(wordsBySubject) as Subject[]).find((subject) => wordsBySubject[subject].test(all)),
     per: size ? undefined : unit || (EACH.test(words) ? "cluster" : undefined),
     isTotal: anyOf(`${TOTAL} all_clusters`).test(words),
-    qualifier: words
+    qualifier: (isPoolSum ? "" : words)
+      .replace(DATE, "")
       .replace(/\bvms? (?=nodes|workers)/, "virtual ")
       .replace(FILLER, "")
       .replace(/ +/g, " ")
       .trim(),
     time: findTime(all.replace(NODES_EACH, "")),
-    isOtherQuantity: !found && words.search(OTHER_QUANTITY) >= 0,
+    date: findDate(all),
+    isOtherQuantity: !found && (words.search(OTHER_QUANTITY) >= 0 || findCurrencyMentions(text).length > 0),
     nodesEach: size ? (numbersByWord[size] ?? Number(size)) : undefined
   };
 }
@@ -173,7 +231,15 @@ function findMeasure(words: string): Measure | undefined {
   const measures = (Object.keys(wordsByMeasure) as Measure[]).filter((id) => wordsByMeasure[id].test(words));
   const [first] = measures;
   if (!first && /^\S+ pool$/.test(words)) return "workers";
-  if (!first || /^(?:#|no|nr|n)$/.test(words) || IDENTIFIER.test(words)) return undefined;
+  // "No." and "Store no." number the rows, but "Number" and "Node no." count.
+  const [noun = "", , third] = words.split(" ");
+  const isSerial =
+    noun === words
+      ? words.length < 3
+      : !third &&
+        [wordsByMeasure.clusters, wordsByMeasure.sites].some((nouns) => nouns.test(noun)) &&
+        !noun.endsWith("s");
+  if (!first || (isSerial && namesIdentifier({words}))) return undefined;
 
   // The last noun decides: "GPU nodes" counts nodes, and "Node RAM" does not.
   const rest = words
@@ -193,8 +259,16 @@ function findMeasure(words: string): Measure | undefined {
 function findTime(words: string): Heading["time"] {
   if (anyOf("min minimum max maximum limit peak quota upper lower largest").test(words)) return "bound";
   if (anyOf(CURRENT).test(words)) return "current";
-  const later = `(?:19|20)\\d\\d (?:fy|[qy])\\d+ \\d+_(?:months?|years?|mo|m|yrs?) new added planned plan target forecast projected
-    future expected next last previous eoy change delta geplant retired decommissioned`;
-  if (anyOf(later).test(words)) return "other";
+  if (anyOf(OTHER_TIME).test(words)) return "other";
+  if (DATE.test(words)) return "dated";
   return anyOf("desired ready").test(words) ? "desired" : "unstated";
+}
+
+function findDate(words: string): string | undefined {
+  const [, before, year, after] = DATE.exec(words) ?? [];
+  const period = before ?? after ?? "12";
+  const month = period.startsWith("q")
+    ? 3 * Number(period.slice(1))
+    : Number(period) || MONTHS.findIndex((name) => name.startsWith(period)) + 1;
+  return year && `20${year}-${String(month).padStart(2, "0")}`;
 }

@@ -8,6 +8,7 @@ import {detectLocation} from "./cluster-regions.js";
 import type {ImportedClusterProfile} from "./cluster-rows.js";
 import {type ControlPlaneType, formatControlPlaneType, recognizeControlPlaneType} from "./control-plane-types.js";
 import type {ImportedRows} from "./fleet-rows.js";
+import type {DatedTarget} from "./targets.js";
 
 export interface ImportedFleet {
   readonly clusters: number;
@@ -20,6 +21,8 @@ export interface ImportedFleet {
   /** The notes that say that clusters or machines were left out. Any of them fails --fail-on. */
   readonly omissions: readonly string[];
   readonly recount: RawImportedTable["recount"];
+  /** The fleets that the list gives for later dates. */
+  readonly targets: readonly DatedTarget[];
   /** Returns the fleet table for a scenario that has its final regions. */
   readonly tabulate: (scenario: ScenarioInput) => ImportedRows["settings"];
 }
@@ -30,7 +33,7 @@ export function describeImportedFleet(
   {isFromObjects = false, warnings = [], omissions: unread = [], recount}: RawImportedTable,
   {omissions, warnings: doubts}: Pick<ImportedFleet, "omissions" | "warnings">,
   tables: InventoryImportLookupTables
-): Omit<ImportedFleet, "tabulate"> {
+): Omit<ImportedFleet, "tabulate" | "targets"> {
   const controlPlanes = chooseControlPlaneType(clusters, tables);
   return {
     clusters: sum(clusters, ({profile}) => profile.clusters),

@@ -1,13 +1,22 @@
 // Turns an ambiguity in a fleet list into one question. Each answer's totals come from importing the list with it.
 
-import type {FieldIdByColumnHeading} from "../table/fields.js";
-import {formatInventoryImportMessage, type InventoryImportLookupTables} from "../table/messages.js";
-import type {Ambiguity} from "./read-list.js";
+import {toSheetChoice} from "../../lib/common/text/sheets.js";
+import type {ImportChoices} from "../table/list.js";
+import {formatInventoryImportMessage, type InventoryImportLookupTables, toOneLine} from "../table/messages.js";
+
+/** Several readings of a list. */
+export interface Ambiguity {
+  readonly text: string;
+  readonly answers: readonly Omit<Answer, "totals">[];
+  /** The index of the answer that the reading uses. It is `undefined` if the user must choose. */
+  readonly chosen?: number | undefined;
+  /** Whether the answer was assumed, to keep the result of a released command. */
+  readonly isAssumed?: boolean | undefined;
+}
 
 export interface Answer {
   readonly label: string;
-  /** The column choices that give this answer. */
-  readonly columns: FieldIdByColumnHeading;
+  readonly choices: ImportChoices;
   /** The fleet's size with this answer, such as "140 clusters and 3,100 machines". */
   readonly totals: string;
 }
@@ -37,42 +46,51 @@ export class OpenQuestionError extends Error {
 /**
  * Returns the question for an ambiguity, without the answers that give no valid fleet.
  *
- * @param count Returns the totals of the list with some column choices, or throws if they are invalid.
+ * @param count Returns the totals of the list with some choices, or throws if they are invalid.
  * @throws the first answer's error if no answer is valid
  */
 export function createQuestion(
-  {topic, headings, answers, chosen}: Ambiguity,
-  count: (columns: FieldIdByColumnHeading) => string,
-  tables: InventoryImportLookupTables
+  {text, answers, chosen}: Ambiguity,
+  count: (choices: ImportChoices) => string
 ): Question {
-  const labels = topic === "scope" ? ["Per cluster", "For the whole row"] : ["Nodes", "Clusters"];
   const errors: unknown[] = [];
-  const counted = answers.map((columns, index) => {
+  const counted = answers.map((answer) => {
     try {
-      return {label: labels[index] ?? "", columns, totals: count(columns)};
+      return {...answer, totals: count(answer.choices)};
     } catch (error) {
       errors.push(error);
       return undefined;
     }
   });
   if (errors.length === answers.length) throw errors[0];
-
-  const names = headings.map((heading) => `"${heading.replace(/\s+/g, " ")}"`);
-  return {
-    text: formatInventoryImportMessage(tables, `clusters/ask-${topic}`, {names, isOne: names.length === 1}),
-    answers: counted.flatMap((answer) => answer ?? []),
-    chosen: counted[chosen ?? -1]
-  };
+  return {text, answers: counted.flatMap((answer) => answer ?? []), chosen: counted[chosen ?? -1]};
 }
 
-export const formatColumnChoices = (columns: FieldIdByColumnHeading): string =>
+/** Returns the pairs that give some columns one field or rule. */
+export const mapHeadings = (value: string, columns: readonly {readonly heading: string}[]): Record<string, string> =>
+  Object.fromEntries(columns.map(({heading}) => [heading, value]));
+
+/** Returns some choices with later ones on top. */
+export const mergeChoices = <Choices extends ImportChoices>(earlier: Choices, later: ImportChoices): Choices => ({
+  ...earlier,
+  ...later,
+  columns: {...earlier.columns, ...later.columns},
+  cells: {...earlier.cells, ...later.cells}
+});
+
+export const formatColumnChoices = (columns: Readonly<Record<string, string>>): string =>
   Object.entries(columns)
-    .map(([heading, field]) => `${heading.replace(/\s+/g, " ")}=${field}`)
+    .map(([heading, field]) => `${toOneLine(heading)}=${field}`)
     .join();
+
+function formatFlag({columns = {}, cells, sheets}: ImportChoices): string {
+  if (sheets) return `--sheets "${sheets.map(toSheetChoice).join()}"`;
+  return cells ? `--cells "${formatColumnChoices(cells)}"` : `--columns "${formatColumnChoices(columns)}"`;
+}
 
 /** Lists answers with their totals and flags. */
 export function describeAnswers(answers: readonly Answer[], tables: InventoryImportLookupTables): string {
-  const describe = ({label, totals, columns}: Answer) =>
-    formatInventoryImportMessage(tables, "clusters/answer", {label, totals, mapping: formatColumnChoices(columns)});
+  const describe = ({label, totals, choices}: Answer) =>
+    formatInventoryImportMessage(tables, "clusters/answer", {label, totals, flag: formatFlag(choices)});
   return answers.map(describe).join(". ");
 }

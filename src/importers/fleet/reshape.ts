@@ -1,6 +1,6 @@
 // Rewrites the rows of a fleet list, whatever they stand for, as clusters or groups with sizes per cluster.
 
-import {groups, sum} from "d3-array";
+import {flatGroup, groups, sum} from "d3-array";
 import type {NumberParseOptions} from "../../lib/common/text/numbers.js";
 import {WHOLE_FLEET} from "../../lib/inputs/scenario/fleet/table.js";
 import {allowedControlPlaneReplicaCounts, clusterProfileFieldMaximums} from "../../lib/inputs/scenario/parse.js";
@@ -8,6 +8,7 @@ import {toStandardUnitFieldId} from "../table/column-mapping.js";
 import type {ParsedInventoryRow as Row} from "../table/list.js";
 import {type Column, type ColumnSet, namesControlPlane} from "./columns.js";
 import {CONTROL_PLANE_FIELDS, findPartCount} from "./count-columns.js";
+import {toSingular} from "./headings.js";
 import type {Scope, SizeSeries} from "./scope.js";
 
 /** The clusters that one column of a list counts, or all of them, with the columns that give their size. */
@@ -42,7 +43,7 @@ export const isControlPlaneRow = ({cell}: Row, nameField: string): boolean =>
 export function groupByCluster(rows: readonly Row[], partField: string): Row[][] {
   const getName = ({cell, getHeading, name, section = 0}: Row) =>
     getHeading("name") ? cell("name") || name : `cluster ${section + 1}`;
-  return groups(rows, getName).flatMap(([name, all]) => {
+  return flatGroup(rows, getName, ({sheet}) => sheet).flatMap(([name, , all]) => {
     const named = all.map((row) => ({...row, name}));
     const places = groups(named, ({cell}) => `${cell("region")}\n${cell("group")}`).map(([, local]) => local);
     const hasRepeatedParts = new Set(all.map(({cell}) => cell(partField) || cell("nodeRole"))).size < all.length;
@@ -68,6 +69,12 @@ export function countNodes(rows: readonly Row[]): Row[] {
   });
 }
 
+/** Finds the only size that is per the unit of a count, as "Nodes per store" is for "Stores". */
+function findByUnit(sizes: readonly Column[], {words}: Column): Column | undefined {
+  const [size, rival] = sizes.filter(({per = ""}) => words.split(" ").map(toSingular).includes(per));
+  return rival ? undefined : size;
+}
+
 function listSegments(set: ColumnSet): Segment[] {
   const counts = set.list("clusters");
   const families = [set.list(...CONTROL_PLANE_FIELDS), set.list("workers"), set.list("machines")];
@@ -81,7 +88,10 @@ function listSegments(set: ColumnSet): Segment[] {
   return counts.map((count, position) => {
     const pick = (family: readonly Column[]) => {
       if (family.length < 2 || counts.length < 2) return family;
-      const match = family.find(({qualifier}) => qualifier && qualifier === count.qualifier) ?? family[position];
+      const match =
+        family.find(({qualifier}) => qualifier && qualifier === count.qualifier) ??
+        findByUnit(family, count) ??
+        family[position];
       if (!match)
         throw new Error(
           `has no node count for the column "${count.heading}". Give each cluster count its own, or use one for all`

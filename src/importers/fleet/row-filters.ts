@@ -18,13 +18,21 @@ interface Filtered {
 const STATUS_HEADING = /^(?:(?:\S+ )?(?:status|lifecycle|phase)|state|estado|statut|etat|stato)$/;
 const FLAG_HEADING = /^(?:(?:is |still )?active|aktiv|in (?:scope|use|service)|includ\S+(?: in .*)?|enabled)$/;
 const IN_SERVICE =
-  /^(?:active|live|running|ready|healthy|ok|up|online|available|provisioned|succeeded|operational|installed|deployed|(?:in )?(?:production|prod|service|use|betrieb)|aktiv|acti[fv]o?|ativo|powered ?on|yes|y|true|ja|x)$/i;
+  /^(?:active|live|running|ready|healthy|ok|up|updating|online|available|provisioned|succeeded|operational|installed|deployed|(?:in )?(?:production|prod|service|use|betrieb)|aktiv|acti[fv]o?|ativo|powered ?on|yes|y|true|ja|x)$/i;
+const NO = /^(?:no|n|false|nein)$/i;
 const RETIRED =
   /^(?:decommissioned|decomm?(?:'?e?d)?|retired|deleted|destroyed|terminated|removed|cancell?ed|closed|stillgelegt|abgebaut)\b/i;
 const PLANNED =
   /^(?:planned|proposed|future|requested|pending|on order|not (?:yet )?built|to be built|geplant|pr[eé]v[iu]\w*|planificado)\b/i;
 const MANAGEMENT = /^(?:management|mgmt|hub|local)(?: cluster)?(?: \(.*\))?$/i;
 const WORKLOAD = /^(?:workload|spoke|downstream)(?: cluster)?(?: \(.*\))?$/i;
+
+/** Returns whether a cell is a status or a flag, such as "Live" or "No". */
+export const isStatusCell = (cell: string): boolean => IN_SERVICE.test(cell) || NO.test(cell);
+
+/** Returns whether a text, such as the name of a sheet, marks clusters that are retired or not yet built. */
+export const isOutOfService = (text: string): boolean =>
+  RETIRED.test(text) || PLANNED.test(text) || text.toLowerCase().startsWith("archiv");
 
 /** Returns the rows that count, with a note on those that do not, and on those that may not. */
 export function filterFleetRows(
@@ -58,7 +66,7 @@ function dropInactive(all: readonly Row[], set: ColumnSet): Filtered {
     const isInactive = (row: Row) => {
       const cell = row.cells[index] ?? "";
       if (marksRoles) return MANAGEMENT.test(cell);
-      if (FLAG_HEADING.test(words)) return /^(?:no|n|false|nein)$/i.test(cell);
+      if (FLAG_HEADING.test(words)) return NO.test(cell);
       return STATUS_HEADING.test(words) && (RETIRED.test(cell) || (PLANNED.test(cell) && lacksSize(row)));
     };
     const inactive = rows.filter(isInactive);
@@ -75,7 +83,7 @@ function dropInactive(all: readonly Row[], set: ColumnSet): Filtered {
 function keepOneDate(rows: readonly Row[], set: ColumnSet): Filtered {
   const toDate = (cell = "") => {
     const parsed = parsePartialDate(cell);
-    return "date" in parsed && /^20/.test(parsed.date) ? parsed.date : undefined;
+    return "date" in parsed && parsed.date.startsWith("20") ? parsed.date : undefined;
   };
   const identify = ({cell}: Row) => ["name", "region", "group", "nodePool", "nodeRole", "node"].map(cell).join("\n");
   const isUnique = (same: readonly Row[]) => new Set(same.map(identify)).size === same.length;

@@ -2,8 +2,18 @@
 
 import {greatest} from "d3-array";
 import {type FieldIdByColumnHeading, IGNORE_COLUMN} from "../table/fields.js";
-import {type Column, type ColumnSet, holdsCounts, isSumOf, namesControlPlane} from "./columns.js";
-import {CONTROL_PLANE_FIELDS, listBareCounts, namesClusters} from "./count-columns.js";
+import {
+  type Column,
+  type ColumnSet,
+  countValues,
+  holdsCounts,
+  isSumOf,
+  namesControlPlane,
+  rankColumns
+} from "./columns.js";
+import {CONTROL_PLANE_FIELDS, listBareCounts, listCounting, namesClusters} from "./count-columns.js";
+import {isForToday} from "./dated-columns.js";
+import {NAME_HEADINGS, namesIdentifier, namesNodePool, readHeading} from "./headings.js";
 
 /** The phrases that complete "Each row is a". */
 export const rowKindLabels = {
@@ -25,81 +35,79 @@ export function getRowKind(set: ColumnSet): RowKind {
 
 const holdsRoles = (column: Column): boolean =>
   column.filled.some(namesControlPlane) ||
-  (column.subject === "role" && column.filled.some((cell) => /^(?:workers?|agents?)$/i.test(cell)));
-
-/** Lists the text columns that can take another field: those without one, and those that only a heading mapped. */
-const listMovable = (set: ColumnSet): Column[] =>
-  set.list(IGNORE_COLUMN, "name", "role", "id").filter((column) => column.filled.length > 0 && !set.isFixed(column));
+  (column.subject === "role" && [...new Set(column.filled)].some((cell) => readHeading(cell).measure === "workers"));
 
 /** Finds the column that names the cluster of a node or a pool. */
 function findClusterColumn(set: ColumnSet): Column | undefined {
   const name = set.find("name");
-  if (name && set.isFixed(name)) return name;
-  const columns = listMovable(set).filter(
-    ({subject, words}) => subject === "cluster" && !/vsphere|vmware|esx|\bhost\b|management/.test(words)
-  );
+  if (name) return name;
+  const columns = set
+    .listSpare()
+    .filter(({subject, words}) => subject === "cluster" && !/vsphere|vmware|esx|\bhost\b|management/.test(words));
   // An export of VMs also names the cluster of hosts that each runs on, and those are fewer.
   const texts = columns.filter((column) => !column.isNumeric);
   return (
     texts.find(({words}) => /\b(?:k8s|kubernetes|workload|guest)\b/.test(words)) ??
-    greatest(texts, ({filled}) => new Set(filled).size) ??
-    columns.find(({words}) => / (?:id|no|#|number)$/.test(words))
+    greatest(texts, countValues) ??
+    columns.find(namesIdentifier)
   );
 }
 
-/** Corrects the known headings that the cells contradict. */
-export function correctKnownColumns(set: ColumnSet): void {
-  const count = set.find("clusters");
-  if (count && !count.isNumeric && count.filled.length) set.assign(set.find("name") ? IGNORE_COLUMN : "name", count);
-
+/** Maps the column that names each row, if its heading says so. One that tells the rows apart is the likelier. */
+export function assignRowName(set: ColumnSet): void {
+  if (set.find("name", "node")) return;
   // In several languages, "Cluster" is also the plural.
-  const name = set.find("name");
-  const isNumbered = name?.values.every((value, row) => value === row + 1);
-  if (name?.words === "cluster" && name.index > 0 && holdsCounts(name) && !isNumbered && !set.find("clusters"))
-    set.assign("clusters", name);
-
-  // A column of words, such as "managed", gives the type of the control plane.
-  const controlPlane = set.find(...CONTROL_PLANE_FIELDS);
-  if (controlPlane?.filled.length && !controlPlane.filled.some((cell) => /\d/.test(cell)))
-    set.assign(set.find("provider") ? IGNORE_COLUMN : "provider", controlPlane);
-
-  if (!set.find("name", "nodePool")) set.assign("name", findClusterColumn(set));
+  const isCount = (column: Column) =>
+    column.words === "cluster" &&
+    column.index > 0 &&
+    holdsCounts(column) &&
+    !column.values.every((value, row) => value === row + 1) &&
+    !set.all.some(({words, isNumeric}) => isNumeric && words === "clusters");
+  const named = set
+    .listFree()
+    .filter((column) => NAME_HEADINGS.includes(column.words) && !column.per && !isCount(column));
+  const isGrouped = set.listNumbers().some(({measure, words}) => measure === "clusters" || words === "count");
+  const [name] = rankColumns(
+    named,
+    (column) => (isGrouped ? column.filled.length > 0 : column.filled.length > 0 && !column.repeats),
+    ({words}) => -NAME_HEADINGS.indexOf(words)
+  );
+  set.assign("name", name ?? (set.find("nodePool") ? undefined : findClusterColumn(set)));
 }
 
 /** Maps the columns of a list in which several rows make up one cluster: its node pools, its roles or its nodes. */
 export function assignClusterParts(set: ColumnSet): void {
   const amount = findAmount(set);
-  const hasCounts = set.find("machines", "workers") ?? amount;
-  const node = set.find("node") ?? (hasCounts ? undefined : findNodeColumn(set));
+  const sizes = [...set.list("machines", "workers"), ...listCounting(set, "machines"), ...listCounting(set, "workers")];
+  const hasSizes = sizes.some((column) => column.isNumeric || column.subject !== "node");
+  const node = set.find("node") ?? (hasSizes || amount ? undefined : findNodeColumn(set));
   if (node) assignNodes(set, node);
-  else if (hasCounts) assignPools(set, amount);
+  else if (hasSizes || amount) assignPools(set, hasSizes ? undefined : amount);
 }
 
 function findNodeColumn(set: ColumnSet): Column | undefined {
   const cluster = findClusterColumn(set);
-  const texts = listMovable(set).filter((column) => column !== cluster && !column.isNumeric);
+  const texts = set.listTexts().filter((column) => column !== cluster);
   const hasRoles = texts.some(holdsRoles);
   const node =
     texts.find(({subject}) => subject === "node") ??
     texts.find(({subject, repeats}) => subject === "name" && (!repeats || hasRoles)) ??
     texts.find(({subject, repeats}) => !subject && !repeats && hasRoles && cluster?.repeats);
-  return !set.find("clusters") && (cluster?.repeats || hasRoles) ? node : undefined;
+  const isGrouped = set.find("clusters") ?? listCounting(set, "clusters").find((column) => column !== cluster);
+  return !isGrouped && (cluster?.repeats || hasRoles) ? node : undefined;
 }
 
 /** Finds a count without a unit, such as "Count" or "Desired", which a pool's row gives for its nodes. */
 function findAmount(set: ColumnSet): Column | undefined {
-  const candidates = [...set.list("clusters").filter((column) => !set.isFixed(column)), ...set.listNumbers()];
-  const amounts = candidates.filter(({measure, time}) => measure === "amount" && time !== "bound" && time !== "other");
+  const amounts = set.listNumbers().filter((column) => column.measure === "amount" && isForToday(column));
   return amounts.find(({time}) => time === "current") ?? amounts.find(({isTotal}) => !isTotal);
 }
 
 function assignNodes(set: ColumnSet, node: Column | undefined): void {
-  const name = set.find("name");
-  const roles = listMovable(set).filter((column) => column !== node && column.repeats && column.subject !== "cluster");
+  const roles = set.listSpare().filter((column) => column !== node && column.repeats && column.subject !== "cluster");
   const role = roles.find((column) => column.subject === "role" && holdsRoles(column)) ?? roles.find(holdsRoles);
   const cluster = findClusterColumn(set) ?? findOwner(set, [node, role]);
 
-  set.assign(IGNORE_COLUMN, name, ...set.list("role"));
   set.assign("node", node);
   set.assign("name", cluster);
   if (!set.find("nodeRole")) set.assign("nodeRole", role);
@@ -109,36 +117,39 @@ function assignNodes(set: ColumnSet, node: Column | undefined): void {
 function findOwner(set: ColumnSet, taken: readonly (Column | undefined)[]): Column | undefined {
   const isOwner = ({subject, measure}: Column) =>
     measure === "sites" || subject === "site" || subject === "name" || subject === "environment";
-  const repeating = listMovable(set).filter((column) => column.repeats && !taken.includes(column));
+  const repeating = set.listSpare().filter((column) => column.repeats && !taken.includes(column));
   return (
-    greatest(repeating.filter(isOwner), ({filled}) => new Set(filled).size) ??
-    repeating.find(({index, subject}) => index === 0 && !subject)
+    greatest(repeating.filter(isOwner), countValues) ??
+    repeating.find(({index, subject, measure}) => index === 0 && !subject && !measure)
   );
 }
 
+/** @param amount The column that counts a pool's nodes, if no heading names them. */
 function assignPools(set: ColumnSet, amount: Column | undefined): void {
-  const hasSizes = set.find("machines", "workers");
   const named = findClusterColumn(set);
-  const texts = listMovable(set).filter((column) => column !== named && !column.isNumeric);
+  const texts = set.listTexts().filter((column) => column !== named);
   const role =
     set.find("nodeRole") ??
     texts.find((column) => column.subject !== "detail" && column.subject !== "name" && holdsRoles(column));
-  const namedPool = set.find("nodePool") ?? texts.find(({subject}) => subject === "pool");
-  const cluster = named ?? findOwner(set, [role, namedPool]);
+  const namedPool = set.find("nodePool") ?? texts.find(namesNodePool) ?? texts.find(({subject}) => subject === "pool");
+  const headed =
+    namedPool && namesNodePool(namedPool) ? texts.find(({words}) => NAME_HEADINGS.includes(words)) : undefined;
+  const cluster = named ?? findOwner(set, [role, namedPool]) ?? headed;
 
   // Without a column for pools, another column must tell the rows of a cluster apart.
-  const isPart = ({subject}: Column) => subject === "role" || subject === "flavor" || (!hasSizes && subject === "name");
+  const isPart = ({subject}: Column) => subject === "role" || subject === "flavor" || (amount && subject === "name");
   const pool =
     namedPool ?? (named && !role ? texts.find((column) => isPart(column) && splitsClusters(column, named)) : undefined);
   const isPooled =
-    set.find("nodePool", "nodeRole") || (cluster?.repeats && (pool ?? (role && splitsClusters(role, cluster))));
+    set.find("nodePool", "nodeRole") ||
+    (pool && namesNodePool(pool)) ||
+    (cluster?.repeats && (pool ?? (role && splitsClusters(role, cluster))));
   if (!isPooled) return;
 
-  if (cluster && cluster !== set.find("name")) set.assign(IGNORE_COLUMN, set.find("name"));
   set.assign("name", cluster);
   set.assign("nodePool", pool);
   if (role !== pool) set.assign("nodeRole", role);
-  if (!hasSizes) set.assign("machines", amount);
+  set.assign("machines", amount);
 }
 
 /** Returns whether a column has several values within a cluster, including the rows below a merged name. */
@@ -179,7 +190,7 @@ export function chooseRowKind(kind: RowKind, set: ColumnSet): FieldIdByColumnHea
     .filter((column) => !column.isNumeric && column.filled.length > 0);
   const cluster = (namesClusters(set) ? set.find("name") : undefined) ?? texts.find(({repeats}) => repeats);
   const others = texts.filter((column) => column !== cluster);
-  const part = others.find(({subject}) => subject === kind) ?? greatest(others, ({filled}) => new Set(filled).size);
+  const part = others.find(({subject}) => subject === kind) ?? greatest(others, countValues);
   if (!cluster?.repeats || !part || (kind === "pool" && !set.find("machines", "workers"))) return undefined;
   const sizes = kind === "node" ? set.list("machines", "workers", "otherMachines", ...CONTROL_PLANE_FIELDS) : [];
   return {

@@ -1,33 +1,24 @@
 // Undoes the layout of a spreadsheet that was made for people: formatting, footnotes, sections and merged cells.
 
 import {transpose} from "d3-array";
-import type {MessageKey} from "../../lib/inputs/catalog/messages.js";
 import {isNumericCell} from "../table/cell-numbers.js";
-import type {InventoryImportOptions} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables} from "../table/messages.js";
 import type {RawImportedTable, RawImportedTableRow as Row} from "../table/raw-table.js";
+import {isTotalLabel} from "../table/total-rows.js";
 import type {Column} from "./columns.js";
-import {readHeading} from "./headings.js";
+import {isPlainCount, readHeading} from "./headings.js";
 
 const MARKDOWN = /^(\*\*|__|[*`])(.+)\1$/;
 const DITTO = /^(?:["”〃]|''|ditto|same as above)$/i;
 const REGION_LABEL = /(?:^|[\s,;/'"])(?:region|site|location|datacenter)['"]? ?[=:] ?['"]?([\w.-]+)/i;
 const REMARK = /^(?:[*#†(]|(?:notes?|source|nb|legend|updated)\b)|\S+ \S+ \S+ \S+/i;
 
+const getNumber = (row: Row | undefined): number => Number(row?.place.split(" ")[1]);
 const countFilled = ({cells}: Row): number => cells.filter(Boolean).length;
 
-/** Returns a table with one record in each row, and with the user's corrections to its cells. */
-export function flattenSheet(
-  source: RawImportedTable,
-  tables: InventoryImportLookupTables,
-  {edits = {}}: InventoryImportOptions
-): RawImportedTable {
+/** Returns a table with one record in each row. */
+export function flattenSheet(source: RawImportedTable, tables: InventoryImportLookupTables): RawImportedTable {
   if (source.isFromObjects) return source;
-  const notes = [...source.notes];
-  const note = (id: MessageKey<"clusters">, rows: readonly Row[]) => {
-    const places = rows.map(({place}) => place);
-    if (places.length) notes.push(formatInventoryImportMessage(tables, `clusters/${id}`, {places}));
-  };
 
   const toPlain = (cell: string) => cell.replace(MARKDOWN, "$2");
   const headed = liftRegionLabel(joinHeaderRows(addMissingHeader(source)));
@@ -39,18 +30,11 @@ export function flattenSheet(
     plain.push({...row, cells});
   }
   const remarks = new Set(source.separator ? findRemarks(plain, source.headings.length) : []);
-  note("remarks", [...remarks]);
+  const places = Array.from(remarks, ({place}) => place);
+  const notes = places.length ? [formatInventoryImportMessage(tables, "clusters/remarks", {places})] : [];
 
   const table = splitRoles(liftSections(turnUpright({...headed, rows: plain.filter((row) => !remarks.has(row))})));
-  const skipped = table.rows.filter(({place}) => edits[place]?.isSkipped);
-  note("skipped", skipped);
-
-  const rows = table.rows.flatMap((row) => {
-    const {isSkipped, cells} = edits[row.place] ?? {};
-    if (isSkipped) return [];
-    return cells ? {...row, cells: table.headings.map((_, index) => cells[index] ?? row.cells[index] ?? "")} : row;
-  });
-  return {...table, rows, notes};
+  return {...table, notes: [...source.notes, ...notes]};
 }
 
 /** Returns whether a list had no headings, so that its columns are only numbered. */
@@ -66,7 +50,7 @@ function addMissingHeader(table: RawImportedTable): RawImportedTable {
   if (!separator || !rows.length || !headings.some(isCount)) return table;
 
   const [first] = rows;
-  const above = {place: `row ${Number(first?.place.replace(/\D/g, "")) - 1}`, cells: headings};
+  const above = {place: `row ${getNumber(first) - 1}`, cells: headings};
   return {
     ...table,
     headings: headings.map((_, index) => `Column ${index + 1}`),
@@ -78,7 +62,8 @@ function addMissingHeader(table: RawImportedTable): RawImportedTable {
 function liftRegionLabel(table: RawImportedTable): RawImportedTable {
   const {headings, rows} = table;
   const index = headings.findIndex((heading) => /^(?:labels|tags)$/i.test(heading));
-  if (index < 0 || headings.some((heading) => /region|site/.test(readHeading(heading).subject ?? ""))) return table;
+  if (index < 0 || headings.some((heading) => ["region", "site"].includes(readHeading(heading).subject ?? "")))
+    return table;
 
   const regions = rows.map(({cells}) => REGION_LABEL.exec(cells[index] ?? "")?.[1] ?? "");
   if (2 * regions.filter(Boolean).length <= rows.length) return table;
@@ -116,20 +101,18 @@ function joinHeaderRows(table: RawImportedTable): RawImportedTable {
 /** Lists the comment lines of a table, and the notes or legend below it. */
 function findRemarks(rows: readonly Row[], width: number): Row[] {
   const getText = ({cells}: Row) => cells.find(Boolean) ?? "";
-  const getNumber = (row: Row | undefined) => Number(row?.place.replace(/\D/g, ""));
   const end = rows.findLastIndex((row) => countFilled(row) > Math.max(1, (width - 1) / 2)) + 1;
   // Below the table, a sparse row is a remark if it reads like one, or if an empty line sets it off.
   const gap = rows.findIndex((row, index) => index >= end && getNumber(row) > getNumber(rows[index - 1]) + 1);
   return rows.filter((row, index) => {
     const isText = countFilled(row) === 1 && REMARK.test(getText(row));
-    if (/^(?:average|avg|mean|median)\b/i.test(getText(row)) && /total/i.test(rows[index - 1]?.cells.join() ?? ""))
-      return true;
+    if (rows[index - 1]?.cells.some(isTotalLabel) && readHeading(getText(row)).per === "cluster") return true;
     if (!end || index < end) return isText && getText(row).startsWith("#");
     return (
       isText ||
       (gap >= 0 &&
         index >= gap &&
-        !row.cells.some((cell) => /total|sum|gesamt/i.test(cell)) &&
+        !row.cells.some(isTotalLabel) &&
         (countFilled(row) === 1 || !row.cells.some(isNumericCell)))
     );
   });
@@ -181,8 +164,8 @@ function splitRoles(table: RawImportedTable): RawImportedTable {
     const [controlPlane = "", ...workers] = split(row.cells[index]).map((part) => part.replace(/^(\d+)\D*$/, "$1"));
     return {...row, cells: row.cells.toSpliced(index, 1, controlPlane, workers.join("+"))};
   });
-  // A known heading keeps its meaning.
-  return /^(?:nodes|machines|node count|workers)$/i.test(heading)
+  // A plain heading keeps its meaning.
+  return !listsRoles(heading) && isPlainCount(readHeading(heading))
     ? table
     : {...table, headings: table.headings.toSpliced(index, 1, ...headings), rows};
 }
@@ -202,7 +185,7 @@ function liftSections(table: RawImportedTable): RawImportedTable {
   if (!separator || !hasSections) return table;
 
   // If the other rows leave the first column empty, the titles belong in it.
-  const isOwnColumn = rows.every((row) => isTitle(row) || !row.cells[0] || /total/i.test(row.cells[0]));
+  const isOwnColumn = rows.every((row) => isTitle(row) || !row.cells[0] || isTotalLabel(row.cells[0]));
   let title = table.cellsAbove?.[0] ?? "";
   const records = rows.flatMap((row, position) => {
     if (startsSection(row, position)) {

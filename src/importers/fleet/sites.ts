@@ -10,7 +10,7 @@ import {MAX_REGIONS} from "../../lib/inputs/scenario/region-fields.js";
 import type {InventoryImportOptions} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "../table/messages.js";
 import type {ImportedClusterProfile} from "./cluster-rows.js";
-import {findCloudRegion, findPlaceKey, type Geography} from "./geography.js";
+import {findCloudRegion, findPlaceKey, findState, type Geography} from "./geography.js";
 import {recognizeProvider} from "./provider-names.js";
 import {regroupSites, type Site} from "./region-limit.js";
 import {mergeSpellings, toRegionName} from "./region-spellings.js";
@@ -18,7 +18,7 @@ import {mergeSpellings, toRegionName} from "./region-spellings.js";
 export interface PlacedClusters {
   /** The clusters in their original order, each with the final name of its region. */
   readonly clusters: readonly ImportedClusterProfile[];
-  /** The entries of `regionLocations` that the City and Country columns give. */
+  /** The entries of `regionLocations` that the City, State and Country columns give. */
   readonly locations: readonly string[];
   readonly notes: readonly string[];
   /** The note on regions that were left out, if any were. */
@@ -29,6 +29,7 @@ interface Entry {
   readonly cluster: ImportedClusterProfile;
   region: string;
   readonly city: string;
+  readonly state: string;
   readonly country: string;
 }
 
@@ -49,6 +50,7 @@ export function placeClusters(
       cluster,
       region: spellings.get(names[index] ?? "") ?? "",
       city: cluster.row.cell("city"),
+      state: toRegionName(cluster.row.cell("state")),
       country: countrySpellings.get(countries[index] ?? "") ?? ""
     })
   );
@@ -88,7 +90,7 @@ export function placeClusters(
   }
 
   const located = [...group(entries, ({region}) => region)].flatMap(([name, members]) => {
-    const isDescribed = name && members.some(({city, country}) => city || country);
+    const isDescribed = name && members.some(({city, state, country}) => city || state || country);
     const place = isDescribed && geography && !findCloudRegion(name, geography) && locate(name, members, geography);
     return place ? {name, place} : [];
   });
@@ -103,26 +105,38 @@ export function placeClusters(
   return {clusters: entries.map(({cluster, region}) => ({...cluster, region})), locations, notes, omissions};
 }
 
-function findShared(entries: readonly Entry[], key: "city" | "country"): string {
+function findShared(entries: readonly Entry[], key: "city" | "state" | "country"): string {
   const values = new Set(entries.map((entry) => entry[key]).filter(Boolean));
   return values.size === 1 ? ([...values][0] ?? "") : "";
 }
 
-/** Finds a region by its city, or else by its name or its country. The country settles a tie between cities. */
-function locate(name: string, members: readonly Entry[], {findPlace}: Geography): Place | undefined {
+/** Finds a region by its city, or else by its name, its state or its country. Those two settle a tie between cities. */
+function locate(name: string, members: readonly Entry[], geography: Geography): Place | undefined {
+  const {findPlace} = geography;
   const country = findShared(members, "country");
+  const state = findState(findShared(members, "state"), geography, country ? [country] : undefined);
+  const area = state ? `${state.state}, ${state.country}` : country;
   const find = (text: string) =>
-    text ? findPlace(country && text !== country ? `${text}, ${country}` : text).place : undefined;
-  const found = [find(findShared(members, "city")), find(name), find(country)].flatMap((place) => place ?? []);
-  return found.find(({kind}) => kind !== "country") ?? found[0];
+    text ? findPlace(area && text !== area ? `${text}, ${area}` : text).place : undefined;
+  const found = [find(findShared(members, "city")), find(name), state ?? find(country)].flatMap((place) => place ?? []);
+  return (
+    found.find(({kind}) => kind !== "country" && kind !== "state") ??
+    found.find(({kind}) => kind !== "country") ??
+    found[0]
+  );
 }
 
-/** Adds the country to a name that stands for a city in each of several countries, such as Birmingham. */
+/** Adds the state or country to a name that stands for a city in each of several, such as Birmingham. */
 function separateNamesakes(entries: readonly Entry[], {findPlace}: Geography): void {
-  for (const [name, members] of groups(entries, ({region}) => region)) {
-    const countries = [...new Set(members.map(({country}) => country))];
-    const isCity = (country: string) => /^(?:city|namesake)$/.test(findPlace(`${name}, ${country}`).place?.kind ?? "");
-    if (name && countries.length > 1 && countries.every((country) => country && isCity(country)))
-      for (const entry of members) entry.region = toRegionName(`${name} ${entry.country}`);
-  }
+  const isCity = (text: string) => ["city", "namesake"].includes(findPlace(text).place?.kind ?? "");
+  for (const key of ["country", "state"] as const)
+    for (const [name, members] of groups(entries, ({region}) => region)) {
+      const areas = [...new Set(members.map((entry) => entry[key]))];
+      // A region that spans several states has no city of its name. The gazetteer lacks many a small namesake.
+      const cities = areas.filter((area) => isCity(`${name}, ${area}`));
+      const isSplit =
+        key === "state" ? cities.length > 0 && members.every(({city}) => !city) : cities.length === areas.length;
+      if (name && areas.length > 1 && areas.every(Boolean) && isSplit)
+        for (const entry of members) entry.region = toRegionName(`${name} ${entry[key]}`);
+    }
 }

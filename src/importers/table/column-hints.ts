@@ -56,6 +56,16 @@ const USAGE = /used|\buse\b|usage|util|load|consum|alloc|commit|peak|demand|%/i;
 const FREE = /free|avail|unused|remain|left|spare|headroom/i;
 export const PRICE_HEADING = /pri[cx]|preis|cost|\brate\b|charge|\bfee|month|hour|annual|year|usd|eur|\p{Sc}/iu;
 
+const periodsByPriceField = {
+  pricePerMonth: /month|(?:\/|per) ?mo\b/i,
+  pricePerHour: /hour|hr\b|(?:\/|per) ?h\b/i,
+  pricePerYear: /year|annual|yr\b/i
+};
+
+/** Returns the price field for the period that a heading or a cell states. */
+export const findPriceField = (text: string): string | undefined =>
+  Object.entries(periodsByPriceField).find(([, period]) => period.test(text))?.[0];
+
 const THREADS = /thread|logical|v ?cpu/i;
 const PER_SOCKET = /(?:per|pro|\/) ?(?:cpu|sock|proc|package)/i;
 /** Matches the headings of numbers that are neither a size nor a count of machines. */
@@ -224,15 +234,7 @@ const concernsByList: Readonly<Partial<Record<InventoryFileKind, readonly Concer
     {
       find: numeric(({heading, cells}) => {
         const text = `${heading} ${cells[0]}`;
-        return (
-          PRICE_HEADING.test(text) &&
-          !/^hours\b/i.test(heading) &&
-          (/hour|hr\b|\/ ?h\b/i.test(text)
-            ? "pricePerHour"
-            : /year|annual|yr\b/i.test(text)
-              ? "pricePerYear"
-              : "pricePerMonth")
-        );
+        return PRICE_HEADING.test(text) && !/^hours\b/i.test(heading) && (findPriceField(text) ?? "pricePerMonth");
       })
     }
   ],

@@ -5,7 +5,14 @@ import type {OperationsTables} from "../../lib/inputs/catalog/tables.js";
 import {findCurrencyMentions, findTitleCurrencies} from "../quotes/quote-currency.js";
 import {createTermTest, describeItem} from "../quotes/quote-items.js";
 import {isNumericCell} from "./cell-numbers.js";
-import {holdsNumbers, isDateCell, listSpareColumns, PRICE_HEADING, type SpareColumn} from "./column-hints.js";
+import {
+  findPriceField,
+  holdsNumbers,
+  isDateCell,
+  listSpareColumns,
+  PRICE_HEADING,
+  type SpareColumn
+} from "./column-hints.js";
 import type {ColumnToFieldMapping} from "./column-mapping.js";
 import {type FieldIdByColumnHeading, IGNORE_COLUMN, type InventoryFileKind} from "./fields.js";
 import type {RawImportedTable} from "./raw-table.js";
@@ -71,12 +78,6 @@ function inferMemoryUnits({rows}: RawImportedTable, columns: readonly ColumnToFi
   return Object.fromEntries(entries);
 }
 
-const periodsByPriceField = {
-  pricePerMonth: /month|(?:\/|per) ?mo\b/i,
-  pricePerHour: /hour|(?:\/|per) ?hr?\b/i,
-  pricePerYear: /year|annual|(?:\/|per) ?yr\b/i
-};
-
 /** Maps the price of a VM size, if one column has it and the file states both its period and its currency. */
 function findSizePrice(spare: readonly SpareColumn[], hasCurrency: boolean): FieldIdByColumnHeading {
   const prices = spare.filter(holdsNumbers).flatMap(({heading, cells}) => {
@@ -86,7 +87,7 @@ function findSizePrice(spare: readonly SpareColumn[], hasCurrency: boolean): Fie
       isInCurrency || (hasCurrency && PRICE_HEADING.test(heading) && !/[GT]i?B|transfer|hours/i.test(text));
     // A price per GB or vCPU is not that of the VM.
     if (!isPrice || /(?:\/|per) ?(?:[GT]i?B|v?CPU|core)/i.test(text)) return [];
-    const [field] = Object.entries(periodsByPriceField).find(([, period]) => period.test(text)) ?? [];
+    const field = findPriceField(text);
     return field ? {heading, field} : [];
   });
 

@@ -1,9 +1,11 @@
 // Maps the headings of an imported list to fields. The user's corrections come first, followed by what the cells show,
-// the detected tool's columns, the common headings in data/lists/headings.csv and their variants.
+// the detected tool's columns, the common headings in data/lists/headings.csv and their variants. A cluster list has no
+// common headings, because fleet/ chooses its columns by their cells.
 
 import {least} from "d3-array";
 import {formatNumber} from "../../lib/common/text/format.js";
 import type {OperationsTables} from "../../lib/inputs/catalog/tables.js";
+import {listImpliedFields} from "../fleet/headings.js";
 import {stripCurrencyCodesAndSymbols} from "../quotes/quote-currency.js";
 import {
   type FieldIdByColumnHeading,
@@ -140,7 +142,10 @@ export function createHeadingToFieldMapper(
       return {...column, field: IGNORE_COLUMN, supersededBy};
     });
 
-    const fields = new Set(columns.map(({field}) => toStandardUnitFieldId(list, field)));
+    const fields = new Set([
+      ...columns.map(({field}) => toStandardUnitFieldId(list, field)),
+      ...(list === "classes" ? listImpliedFields(headings) : [])
+    ]);
     const hasRequiredFields = requiredInventoryFieldsByFileKind[list].some((set) =>
       set.every((field) => fields.has(field))
     );

@@ -6,7 +6,7 @@ import {findRelevantIgnoredColumns, suggestMissingColumns} from "./column-hints.
 import {type MappedTable, toStandardUnitFieldId} from "./column-mapping.js";
 import {findInvalidCount, tryColumn} from "./column-trial.js";
 import {type InventoryFileKind, inventoryFieldsByFileKind} from "./fields.js";
-import {formatInventoryImportMessage, type InventoryImportLookupTables} from "./messages.js";
+import {formatInventoryImportMessage, type InventoryImportLookupTables, toOneLine} from "./messages.js";
 import type {RawImportedTableRow} from "./raw-table.js";
 import {toolOutputFormatsByFileKind} from "./tool-formats.js";
 import {findDataRows} from "./total-rows.js";
@@ -67,7 +67,6 @@ export function describeMissingColumns(
 }
 
 const MAX_LISTED_HEADINGS = 40;
-const toOneLine = (heading: string) => heading.replace(/\s+/g, " ");
 const getFieldLabel = (list: InventoryFileKind, field: string) =>
   inventoryFieldsByFileKind[list][field]?.label ?? field;
 

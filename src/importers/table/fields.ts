@@ -90,9 +90,11 @@ export const inventoryFieldsByFileKind: Readonly<
     provider: {label: "Cluster provider", type: "text"},
     region: {label: "Region", type: "text"},
     city: {label: "City", type: "text"},
+    state: {label: "State or province", type: "text"},
     country: {label: "Country", type: "text"},
     group: {label: "Group", type: "text"},
     growth: {label: "Growth", type: "text"},
+    target: {label: "Growth target", type: "text", isRepeatable: true},
     largestWorkers: {label: "Workers in the largest cluster"},
     role: {label: "Cluster role", type: "filter"},
     status: {label: "Cluster status", type: "filter"},
@@ -183,21 +185,34 @@ export const requiredInventoryFieldsByFileKind: Readonly<Record<InventoryFileKin
   ]
 };
 
-/** Parses comma-separated HEADING=FIELD pairs. A heading can contain commas. Throws if a pair or field is invalid. */
+/** Splits comma-separated HEADING=VALUE pairs, or returns `undefined` for other text. A heading can contain commas. */
+function splitPairs(text: string): [heading: string, value: string][] | undefined {
+  const pairs = [...text.matchAll(/([^=]+)=([^,=]+)(?:,|$)/gy)];
+  const isValid = text && pairs.map(([pair]) => pair).join("") === text;
+  return isValid ? pairs.map(([, heading = "", value = ""]) => [heading.trim(), value]) : undefined;
+}
+
+/** Parses HEADING=FIELD pairs. Throws if a pair or field is invalid. */
 export function parseColumnMapping(text: string): FieldIdByColumnHeading {
   const ids = [...new Set(Object.values(inventoryFieldsByFileKind).flatMap(Object.keys)), IGNORE_COLUMN];
-  const pairs = [...text.matchAll(/([^=]+)=([^,=]+)(?:,|$)/gy)];
-  if (!text || pairs.map(([pair]) => pair).join("") !== text)
-    throwInvalidValue('must be HEADING=FIELD pairs, such as "Site=name,Size=workers"', text);
+  const pairs =
+    splitPairs(text) ?? throwInvalidValue('must be HEADING=FIELD pairs, such as "Site=name,Size=workers"', text);
 
   return Object.fromEntries(
-    pairs.map(([, heading = "", field = ""]) => {
+    pairs.map(([heading, field]) => {
       const id = ids.find((known) => known.toLowerCase() === field.replace(/[\s_-]/g, "").toLowerCase());
-      if (id) return [heading.trim(), id];
+      if (id) return [heading, id];
 
       const closest = suggestClosestName(field, ids);
       const advice = closest ? `Did you mean ${closest}?` : `Use ${formatList(ids, "or")}`;
       throw new Error(`has the unknown field ${quoteForMessage(field)}. ${advice}`);
     })
   );
+}
+
+/** Parses HEADING=RULE pairs. A rule is "sum", the word beside the number to use, "skip", or a number to fill in. */
+export function parseCellRules(text: string): Readonly<Record<string, string>> {
+  const pairs =
+    splitPairs(text) ?? throwInvalidValue('must be HEADING=RULE pairs, such as "Nodes=sum,Masters=3"', text);
+  return Object.fromEntries(pairs.map(([heading, rule]) => [heading, rule.trim().toLowerCase()]));
 }

@@ -2,9 +2,10 @@
 // their columns to fields, and skips total rows and rows that should not count.
 
 import {group} from "d3-array";
+import {parseEncoding} from "../../lib/common/text/encodings.js";
 import {isKubectlTopOutput} from "../../lib/common/text/kubectl-top.js";
 import type {NumberParseOptions} from "../../lib/common/text/numbers.js";
-import {quoteForMessage} from "../../lib/common/text/parse.js";
+import {quoteForMessage, withErrorPrefix} from "../../lib/common/text/parse.js";
 import type {SheetJoin, TableParseOptions} from "../../lib/common/text/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import type {Geography} from "../fleet/geography.js";
@@ -47,9 +48,21 @@ export interface RowEdit {
   readonly cells?: Readonly<Record<number, string>>;
 }
 
-export interface InventoryImportOptions {
-  /** The user's corrections to the detected column mapping. */
+/** How the user wants a file to be read. A plan remembers these for its cluster list. */
+export interface ImportChoices {
+  /** The corrections to the detected column mapping. */
   readonly columns?: FieldIdByColumnHeading | undefined;
+  /** The rule for the cells of a cluster list that are not plain numbers, by their heading. */
+  readonly cells?: Readonly<Record<string, string>> | undefined;
+  /** The sheets of a workbook to read. */
+  readonly sheets?: readonly string[] | undefined;
+  /** The encoding of a file that is not Unicode. */
+  readonly encoding?: string | undefined;
+}
+
+export interface InventoryImportOptions extends ImportChoices {
+  /** The current ISO date. A cluster list's earlier columns are not offered as targets. */
+  readonly today?: string | undefined;
   /** The user's corrections to the rows of a cluster list, by each row's place, such as "row 7". */
   readonly edits?: Readonly<Record<string, RowEdit>>;
   /** Looks up the places in a cluster list. Without it, only headings identify regions, and none is located. */
@@ -120,7 +133,7 @@ export interface ParsedInventoryTable {
 export function buildInventoryParseOptions(
   list: InventoryFileKind,
   tables: InventoryImportLookupTables,
-  {columns}: InventoryImportOptions = {}
+  {columns, sheets, encoding, scenario}: InventoryImportOptions = {}
 ): TableParseOptions {
   const mapColumns = createHeadingToFieldMapper(list, tables.headings, columns);
   const findColumn = (names: readonly string[], id: string) =>
@@ -130,11 +143,17 @@ export function buildInventoryParseOptions(
     isHeader: (names) => mapColumns(names).hasRequiredFields,
     countKnownHeadings: list === "classes" ? countFleetHeadings : (names) => countMappedColumns(mapColumns(names)),
     maxRows: MAX_IMPORTED_LIST_ROWS + 1,
+    sheets,
+    encoding: encoding ?? (list === "classes" ? recallEncoding(scenario) : undefined),
     keepsDollarSigns: list === "vmSizes",
+    ...(list === "classes" && {mayBeHeader: (names) => countFleetHeadings(names) > 1}),
     ...(list === "milestones" && {findDateColumn: (names) => findColumn(names, "date")?.index}),
     ...(list === "ownHosts" && {findJoin: (names, others) => findUsageJoin(mapColumns(names), mapColumns(others))})
   };
 }
+
+const recallEncoding = ({fleetEncoding}: ScenarioInput = {}): string | undefined =>
+  fleetEncoding ? withErrorPrefix("the plan's fleetEncoding", () => parseEncoding(fleetEncoding)) : undefined;
 
 /** Joins a sheet of usage per host, such as Live Optics exports, to a host list that has no memory usage. */
 function findUsageJoin(hosts: HeaderRowFieldMapping, other: HeaderRowFieldMapping): SheetJoin | undefined {
@@ -314,13 +333,15 @@ function filterRows(
   return {rows: rows.filter((row) => !excluded.has(getValue(row))), notes};
 }
 
+const MAX_LISTED_COLUMNS = 40;
+
 /** Describes a list's format, column mapping and ignored columns as lines for the terminal. */
 export function describeInventoryFormatAndColumns({format, columns}: DetectedFormatAndColumnMapping): string[] {
   const mapped = columns.flatMap(({heading, field}) => (field === IGNORE_COLUMN ? [] : `${heading}=${field}`));
   const ignored = columns.flatMap(({heading, field}) => (field === IGNORE_COLUMN ? {name: heading} : []));
   return [
     `format: ${format}`,
-    `columns: ${mapped.join(", ")} (change with --columns)`,
+    `columns: ${shortenList(mapped, MAX_LISTED_COLUMNS).join(", ") || "none"} (change with --columns)`,
     ...(ignored.length ? [`ignored columns: ${shortenList(listQuotedRowNames(ignored)).join(", ")}`] : [])
   ];
 }

@@ -28,3 +28,9 @@ export const listQuotedRowNames = (rows: readonly {readonly name: string}[]): st
 export function shortenList(items: readonly string[], max = 20): readonly string[] {
   return items.length > max ? [...items.slice(0, max), `${formatNumber(items.length - max)} more`] : items;
 }
+
+/** Puts a heading or cell with line breaks on one line. */
+export const toOneLine = (text: string): string => text.replace(/\s+/g, " ");
+
+export const quoteHeadings = (columns: readonly {readonly heading: string}[]): string[] =>
+  columns.map(({heading}) => `"${toOneLine(heading)}"`);

@@ -6,6 +6,10 @@ import type {ControlPlaneType} from "../fleet/control-plane-types.js";
 export interface RawImportedTableRow extends ImportedTableRow {
   /** The zero-based index of the row's table, if the text has several tables that repeat the same header row. */
   readonly section?: number;
+  /** The name of the row's sheet, if the list has several. */
+  readonly sheet?: string;
+  /** Whether something besides its provider shows that a cloud service runs the cluster's control plane. */
+  readonly isManaged?: boolean;
   /** The type of a cluster's control plane, if its Kubernetes objects show that it is managed or hosted. */
   readonly controlPlaneType?: ControlPlaneType | undefined;
 }

@@ -1,7 +1,12 @@
 // Finds the rows of a cluster or host list whose name cell stands for several clusters or hosts.
 
 import type {MessageId} from "../../lib/inputs/catalog/names.js";
-import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "./messages.js";
+import {
+  formatInventoryImportMessage,
+  type InventoryImportLookupTables,
+  listQuotedRowNames,
+  toOneLine
+} from "./messages.js";
 import type {RawImportedTableRow} from "./raw-table.js";
 
 const NAME_SEPARATOR = /\s*[,;&+]\s*(?:and\s+)?|\s+(?:and|\/)\s+/;
@@ -34,7 +39,7 @@ export function splitRowsByName(
   tables: InventoryImportLookupTables
 ): {rows: RawImportedTableRow[]; notes: string[]} {
   const named = rows.map((row) => {
-    const name = (row.cells[index] ?? "").replace(/\s+/g, " ");
+    const name = toOneLine(row.cells[index] ?? "");
     return {row, name, names: splitNames(name)};
   });
   const describe = (id: MessageId, matching: typeof named) =>

@@ -8,12 +8,10 @@ export interface InventoryToolOutputFormat {
   readonly signatures: readonly (readonly string[])[];
   /** Matches the first row of output that has no header. */
   readonly firstRow?: RegExp;
-  /**
-   * This tool's own mapping of column headings to fields, which overrides the general one in data/lists/headings.csv.
-   */
+  /** This tool's own mapping of column headings to fields, which overrides the general rules. */
   readonly columns?: FieldIdByColumnHeading;
-  /** Whether the tool lists a managed service, whose clusters have no control plane machines. */
-  readonly isManaged?: true;
+  /** The managed service that the tool lists, whose clusters have no control plane machines. */
+  readonly service?: string;
   /** Whether the tool prints an empty cell for zero, so that empty cells count as 0 even in a CSV file. */
   readonly omitsZero?: true;
   /**
@@ -46,6 +44,7 @@ export const toolOutputFormatsByFileKind: Readonly<Record<InventoryFileKind, rea
     {
       name: "kubectl get clusters",
       signatures: [["CP DESIRED"], ["NAME", "PHASE", "AGE"]],
+      columns: {"CP DESIRED": "controlPlaneReplicas", "W DESIRED": "workers"},
       omitsZero: true,
       countsClusters: true,
       commandWithCounts: CAPI_LIST_CLUSTERS_COMMAND
@@ -54,14 +53,14 @@ export const toolOutputFormatsByFileKind: Readonly<Record<InventoryFileKind, rea
       name: "gcloud container clusters list",
       signatures: [["MASTER_VERSION", "NUM_NODES"], ["currentNodeCount"]],
       columns: {NUM_NODES: "workers", currentNodeCount: "workers"},
-      isManaged: true,
+      service: "GKE",
       omitsZero: true
     },
     {
       name: "az aks list",
       signatures: [["agentPoolProfiles"], ["ResourceGroup", "KubernetesVersion"]],
       columns: {"agentPoolProfiles.count": "workers", agentPoolProfiles: "machineDeployments", count: "workers"},
-      isManaged: true,
+      service: "AKS",
       countsClusters: true,
       commandWithCounts: "az aks list -o json"
     },
@@ -69,18 +68,18 @@ export const toolOutputFormatsByFileKind: Readonly<Record<InventoryFileKind, rea
       name: "az aks nodepool list",
       signatures: [["VmSize", "Count", "OsType"]],
       columns: {Name: "nodePool", Count: "workers"},
-      isManaged: true
+      service: "AKS"
     },
     {
       name: "eksctl get nodegroup",
       signatures: [["CLUSTER", "DESIRED CAPACITY"]],
       columns: {CLUSTER: "name", NODEGROUP: "nodePool", Name: "nodePool", "DESIRED CAPACITY": "workers"},
-      isManaged: true
+      service: "EKS"
     },
     {
       name: "eksctl get cluster",
       signatures: [["EKSCTL CREATED"], ["Name", "Region", "Owned"]],
-      isManaged: true,
+      service: "EKS",
       countsClusters: true,
       commandWithCounts: "eksctl get nodegroup --cluster NAME -o json"
     },
@@ -88,9 +87,13 @@ export const toolOutputFormatsByFileKind: Readonly<Record<InventoryFileKind, rea
       // Magnum's node_count excludes the control plane.
       name: "openstack coe cluster list",
       signatures: [["node_count", "master_count"]],
-      columns: {node_count: "workers"}
+      columns: {node_count: "workers", master_count: "controlPlaneMachines"}
     },
-    {name: "nkp get nodepools", signatures: [["NODEPOOL", "DESIRED"]], columns: {DESIRED: "workers"}},
+    {
+      name: "nkp get nodepools",
+      signatures: [["NODEPOOL", "DESIRED"]],
+      columns: {NODEPOOL: "nodePool", DESIRED: "workers"}
+    },
     {
       name: "nkp get clusters",
       signatures: [["WORKSPACE", "KUBECONFIG"]],
@@ -110,10 +113,22 @@ export const toolOutputFormatsByFileKind: Readonly<Record<InventoryFileKind, rea
     {
       name: "tanzu cluster list",
       signatures: [["CONTROLPLANE", "WORKERS", "ROLES"]],
-      columns: {CONTROLPLANE: "controlPlaneMachines"}
+      columns: {CONTROLPLANE: "controlPlaneMachines", WORKERS: "workers", ROLES: "role"}
     },
-    {name: "ibmcloud ks cluster ls", signatures: [["ID", "State", "Created", "Workers", "Location"]], isManaged: true},
-    {name: "rancher clusters ls", signatures: [["CURRENT", "PROVIDER", "NODES"]]}
+    {
+      name: "ibmcloud ks cluster ls",
+      signatures: [["ID", "State", "Created", "Workers", "Location"]],
+      columns: {Workers: "workers"},
+      service: "IKS"
+    },
+    {name: "rancher clusters ls", signatures: [["CURRENT", "PROVIDER", "NODES"]], columns: {NODES: "machines"}},
+    {
+      // Its first table lists the nodes by address, and only for RKE1.
+      name: "Rancher Systems Summary",
+      signatures: [["Cluster Id", "Name", "K8s Version", "Provider", "Created", "Nodes"]],
+      columns: {Nodes: "ignore"},
+      commandWithCounts: CAPI_LIST_CLUSTERS_COMMAND
+    }
   ],
   ownHosts: [
     {name: "PowerCLI Get-VMHost", signatures: [["NumCpu", "MemoryTotalGB"]], hasDecimalMemory: true},

@@ -94,11 +94,13 @@ export function findDataRows(
   if (isFromObjects) return {dataRows: rows, notes: []};
 
   const counts = columns.filter(({field}) => field !== IGNORE_COLUMN && !inventoryFieldsByFileKind[list][field]?.type);
-  return removeTotalRows(rows, {
+  const known = {
     name: findNameColumn(columns)?.index ?? 0,
     counts: counts.map(({index}) => index),
     isQuote: list === "quote"
-  });
+  };
+  const sheets = Array.from(group(rows, ({sheet}) => sheet).values(), (own) => removeTotalRows(own, known));
+  return {dataRows: sheets.flatMap(({dataRows}) => dataRows), notes: sheets.flatMap(({notes}) => notes)};
 }
 
 /** Removes the totals from rows whose name and counts are in known columns. */
@@ -197,6 +199,8 @@ function readLabel(text: string, column: number): Label | undefined {
   const isPhrase = /[:(]|\b(?:sub-?total|for|of|all|fleet|nodes|machines|hosts)\b/.test(words);
   return {column, text, subject, mayBeName: words.endsWith(subject) && !isPhrase};
 }
+
+export const isTotalLabel = (text: string): boolean => readLabel(text, 0) !== undefined;
 
 /** Parses a number, and ignores its unit. Returns NaN if there is none. */
 function parseCount(cell = ""): number {

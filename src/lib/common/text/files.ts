@@ -4,6 +4,21 @@
 export interface DecodedTableText {
   readonly text: string;
   readonly notes: readonly string[];
+  /** The legacy encoding in which the text was read. It is absent for Unicode. */
+  readonly encoding?: string;
+  /** Every sheet with data, if the file is a workbook that has several. `text` is that of the likeliest. */
+  readonly sheets?: readonly DecodedSheet[];
+}
+
+/** A sheet of a workbook, as CSV. */
+export interface DecodedSheet {
+  readonly name: string;
+  /** It is `undefined` if the sheet was not loaded, because its first rows have no header or it is too large. */
+  readonly text: string | undefined;
+  readonly notes: readonly string[];
+  readonly isHidden: boolean;
+  /** The sheet is the `likeliest` one, or its columns were `joined` to that one, or it is `oversize`. */
+  readonly status: "likeliest" | "joined" | "oversize" | "other";
 }
 
 /**

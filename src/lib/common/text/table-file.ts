@@ -1,6 +1,8 @@
 // Reads a table from a text file or an Excel workbook. This module is separate from files.ts so that pages that only
 // read text do not load the workbook reader.
 
+import {max} from "d3-array";
+import {decodeLegacyText, guessEncoding, legacyEncodings} from "./encodings.js";
 import {type DecodedTableText, decodeTextFile, InvalidUtf8Error, isExcelWorkbook} from "./files.js";
 import type {TableParseOptions} from "./tables.js";
 
@@ -10,24 +12,28 @@ import type {TableParseOptions} from "./tables.js";
  * @throws Error that names the file type and how to convert it, if the file cannot be read
  */
 export async function decodeTableFile(bytes: Uint8Array, spec: TableParseOptions): Promise<DecodedTableText> {
-  if (!isExcelWorkbook(bytes)) return decodeTextTable(bytes);
+  if (!isExcelWorkbook(bytes)) return decodeTextTable(bytes, spec);
   const {convertWorkbookToCsv: sheetAsText} = await import("./workbook.js");
   return sheetAsText(bytes, spec);
 }
 
+const SEARCHED_LINES = 20;
+
 /** Decodes a text table. Excel on Windows saves CSV in a legacy code page, so that is the fallback, with a note. */
-function decodeTextTable(bytes: Uint8Array): DecodedTableText {
+export function decodeTextTable(bytes: Uint8Array, spec: TableParseOptions): DecodedTableText {
   try {
     return {text: decodeTextFile(bytes), notes: []};
   } catch (error) {
     const isBinary = bytes.includes(0);
     if (!(error instanceof InvalidUtf8Error) || isBinary) throw error;
-
-    // Without `stream`, Node 20 decodes this encoding as Latin-1, which has no euro sign.
-    const text = new TextDecoder("windows-1252").decode(bytes, {stream: true});
-    return {
-      text,
-      notes: ["assumed the Windows-1252 encoding. If names or currency symbols look wrong, save the file as UTF-8"]
-    };
   }
+
+  const countKnown = (text: string) =>
+    max(text.split("\n", SEARCHED_LINES), (line) => spec.countKnownHeadings?.(line.split(/[,;\t]/))) ?? 0;
+  const encoding = spec.encoding ?? guessEncoding(bytes, countKnown);
+  const name = legacyEncodings[encoding]?.name ?? encoding;
+  const note = spec.encoding
+    ? `used the ${name} encoding`
+    : `assumed the ${name} encoding. If names or currency symbols look wrong, choose another (--encoding) or save the file as UTF-8`;
+  return {text: decodeLegacyText(bytes, encoding), notes: [note], encoding};
 }

@@ -19,10 +19,16 @@ export interface TableParseOptions {
   readonly isHeader: (names: readonly string[]) => boolean;
   /** Counts the known headings in a row. If no sheet of a workbook has the header, the sheet with the most is read. */
   readonly countKnownHeadings?: (names: readonly string[]) => number;
+  /** Returns whether a row could head a table without the required columns, so that its sheet is loaded in full. */
+  readonly mayBeHeader?: (names: readonly string[]) => boolean;
   /** Returns the index of the date column in a header, if the table has one. */
   readonly findDateColumn?: (names: readonly string[]) => number | undefined;
   /** Returns how to add another sheet's columns to the table, given both headers, or `undefined` if it has none to add. */
   readonly findJoin?: (names: readonly string[], otherNames: readonly string[]) => SheetJoin | undefined;
+  /** The sheets that the user chose. */
+  readonly sheets?: readonly string[] | undefined;
+  /** The encoding that the user chose for text that is not Unicode. */
+  readonly encoding?: string | undefined;
   /** Whether a workbook's numbers that are formatted as dollars get a dollar sign, as those in other currencies do. */
   readonly keepsDollarSigns?: boolean;
   /**

@@ -1,68 +1,112 @@
-// Converts a sheet of an Excel workbook to CSV. This module is imported only when a user opens a workbook.
+// Converts the sheets of an Excel workbook to CSV. This module is imported only when a user opens a workbook.
 
 import {greatest, max} from "d3-array";
 import {csvFormatRows} from "d3-dsv";
 import {strFromU8, strToU8, type UnzipFileInfo, unzipSync, zipSync} from "fflate";
 import readSheets, {type Sheet} from "read-excel-file/universal";
 import {MAX_TABLE_CELLS} from "./delimited.js";
-import {type DecodedTableText, findFileTooLargeError} from "./files.js";
+import {type DecodedSheet, type DecodedTableText, findFileTooLargeError} from "./files.js";
 import {truncateErrorMessageList} from "./format.js";
 import {getErrorMessage} from "./parse.js";
+import {describeSheets, findSheet} from "./sheets.js";
 import {normalizeColumnName, type TableParseOptions} from "./tables.js";
 import {appendCurrencyToNumericCells, listCurrencyByCellStyle} from "./workbook-currencies.js";
 import {findSheetLink, joinSheets} from "./workbook-join.js";
 
 /**
- * Converts one sheet of an Excel workbook to CSV: the sheet that has the required columns, or else the likeliest sheet.
- * Row numbers are preserved, and the returned notes list any hidden rows.
+ * Converts an Excel workbook to CSV. Its text is that of the chosen sheet, the sheet that has the required columns, or
+ * else the likeliest sheet. Row numbers are preserved, and the notes list any hidden rows and the other sheets.
  *
  * @throws Error if no sheet matches or the workbook cannot be read
  */
 export async function convertWorkbookToCsv(bytes: Uint8Array, spec: TableParseOptions): Promise<DecodedTableText> {
-  // Choose the sheet by its first rows, so that large unrelated sheets are never parsed in full.
+  // Choose the sheets by their first rows, so that large unrelated sheets are never parsed in full.
   const {files, sheetSizes} = unzipWorkbook(bytes);
-  const sheets = (await readAllSheets(files, spec)).filter(({data}) => data?.length); // Chart sheets have no data.
-  let preview = sheets.find((candidate) => findHeader(candidate, spec));
-  if (!preview && sheets.length !== 1) rejectOversize(Math.max(0, ...sheetSizes.values()));
-  preview ??= findLikeliestSheet(sheets, spec);
-  if (!preview) {
-    const names = sheets.map((candidate) => JSON.stringify(candidate.sheet)).join(", ");
+  const previews = (await readAllSheets(files, spec)).filter(({data}) => data?.length); // Chart sheets have no data.
+  const getSize = (preview: Sheet) => sheetSizes.get(findTruncatedPath(preview) ?? "") ?? 0;
+  const readable = previews.filter((preview) => !findFileTooLargeError(getSize(preview)));
+  const named = previews.map((preview) => ({name: preview.sheet, preview}));
+  const chosen = spec.sheets?.map((name) => findSheet(named, name).preview) ?? [];
+
+  let main = chosen[0] ?? readable.find((candidate) => findHeader(candidate, spec));
+  if (!main && readable.length !== 1) rejectOversize(Math.max(0, ...sheetSizes.values()));
+  main ??= findLikeliestSheet(readable, spec);
+  if (!main) {
+    const names = previews.map((candidate) => JSON.stringify(candidate.sheet)).join(", ");
     throw new Error(`must have a sheet with the columns ${spec.columns} (sheets found: ${names || "none"})`);
   }
 
+  let loadedBytes = 0;
   const readCompletely = async (start: Sheet) => {
-    const [, path] = String(start.data.at(-1)?.[0]).split(TRUNCATION_MARKER);
+    const path = findTruncatedPath(start);
+    loadedBytes += getSize(start);
+    rejectOversize(loadedBytes);
     const complete = path ? await readAllSheets({...files, ...unzipFiles(bytes, ({name}) => name === path)}, spec) : [];
     return complete.find((candidate) => candidate.sheet === start.sheet) ?? start;
   };
-  const sheet = await readCompletely(preview);
-
-  const header = findHeader(sheet, spec);
-  const dateColumn = spec.findDateColumn && (header ? spec.findDateColumn(header) : 0);
   const epoch = uses1904DateSystem(files) ? Date.UTC(1904, 0, 1) : Date.UTC(1899, 11, 30);
-  const formatRows = ({data}: Sheet) =>
-    data.map((cells) =>
-      cells.map((cell, index) =>
-        cell === HIDDEN_ROW_MARKER ? "" : formatSheetCell(index === dateColumn ? convertSerialDate(cell, epoch) : cell)
-      )
-    );
-  const rows = formatRows(sheet);
+  const convert = async (preview: Sheet) => formatSheet(await readCompletely(preview), spec, epoch);
 
-  const hiddenRowNotes = rows.flatMap((cells, index) =>
+  const table = await convert(main);
+  const header = findHeader(main, spec);
+  const joined = new Set<Sheet>();
+  for (const other of readable.filter((candidate) => candidate !== main)) {
+    const link = header && !joined.size && findSheetLink(header, formatSheet(other, spec, epoch).rows, spec);
+    if (!link) continue;
+    const rows = joinSheets(table.rows, (await convert(other)).rows, link, spec);
+    const name = JSON.stringify(other.sheet);
+    if (rows) joined.add(other);
+    table.rows = rows ?? table.rows;
+    table.notes.push(
+      rows
+        ? `added the usage from the sheet ${name}`
+        : `ignored the usage in the sheet ${name}, because it does not list every row exactly once`
+    );
+  }
+  const text = csvFormatRows(table.rows);
+  if (previews.length === 1) return {text, notes: table.notes};
+
+  // The importer decides which sheets belong to the list, so it gets each one that could.
+  const mayBeList = (preview: Sheet) =>
+    listNames(preview).some((names) => spec.isHeader(names) || spec.mayBeHeader?.(names));
+  const hiddenNames = new Set(
+    listHiddenSheets(strFromU8(files[WORKBOOK_XML_PATH] ?? new Uint8Array())).map(readSheetName)
+  );
+  const sheets: DecodedSheet[] = [];
+  for (const preview of previews) {
+    const isWanted = !getSize(preview) || chosen.includes(preview) || (!chosen.length && mayBeList(preview));
+    const bytesAfter = getSize(preview) + (isWanted && !chosen.length ? loadedBytes : 0);
+    const isOversize = findFileTooLargeError(bytesAfter) !== undefined;
+    const converted =
+      preview === main ? table : isWanted && (!isOversize || chosen.length) ? await convert(preview) : undefined;
+    sheets.push({
+      name: preview.sheet,
+      text: converted && csvFormatRows(converted.rows),
+      notes: converted?.notes ?? [],
+      isHidden: hiddenNames.has(preview.sheet),
+      status: preview === main ? "likeliest" : joined.has(preview) ? "joined" : isOversize ? "oversize" : "other"
+    });
+  }
+  const used = sheets.filter(({status}) => status === "likeliest");
+  return {text, notes: describeSheets(sheets, used), sheets};
+}
+
+/** Returns the path of a sheet of which only the first rows were loaded. */
+const findTruncatedPath = ({data}: Sheet): string | undefined => String(data.at(-1)?.[0]).split(TRUNCATION_MARKER)[1];
+
+/** Returns the cells of a sheet as text, with a note on each hidden row. */
+function formatSheet(sheet: Sheet, spec: TableParseOptions, epoch: number): {rows: string[][]; notes: string[]} {
+  const header = spec.findDateColumn && findHeader(sheet, spec);
+  const dateColumn = spec.findDateColumn && (header ? spec.findDateColumn(header) : 0);
+  const rows = sheet.data.map((cells) =>
+    cells.map((cell, index) =>
+      cell === HIDDEN_ROW_MARKER ? "" : formatSheetCell(index === dateColumn ? convertSerialDate(cell, epoch) : cell)
+    )
+  );
+  const notes = rows.flatMap((cells, index) =>
     sheet.data[index]?.includes(HIDDEN_ROW_MARKER) && cells.some(Boolean) ? `included hidden row ${index + 1}` : []
   );
-  const sheetNotes = sheets.length > 1 ? [`used the sheet ${JSON.stringify(sheet.sheet)}`] : [];
-  const notes = [...sheetNotes, ...truncateErrorMessageList(hiddenRowNotes)];
-
-  for (const other of sheets.filter((candidate) => candidate !== preview)) {
-    const link = header && findSheetLink(header, formatRows(other), spec);
-    if (!link) continue;
-    const joined = joinSheets(rows, formatRows(await readCompletely(other)), link, spec);
-    const name = JSON.stringify(other.sheet);
-    if (joined) return {text: csvFormatRows(joined), notes: [...notes, `added the usage from the sheet ${name}`]};
-    notes.push(`ignored the usage in the sheet ${name}, because it does not list every row exactly once`);
-  }
-  return {text: csvFormatRows(rows), notes};
+  return {rows, notes: [...truncateErrorMessageList(notes)]};
 }
 
 const listNames = ({data}: Sheet) =>
@@ -97,11 +141,10 @@ const MAX_SEARCHED_BYTES = 1_000_000_000;
  * in the archive, so that the whole sheet can be loaded if needed.
  */
 const TRUNCATION_MARKER = "\ue000truncated:";
-const EMPTY_SHEET = "<worksheet><sheetData></sheetData></worksheet>";
 
 /**
  * Unzips the XML files of a workbook, with only the first rows of each sheet. It checks their size first, because a
- * small archive can expand enormously. A sheet that exceeds the file size limit is treated as empty.
+ * small archive can expand enormously. A sheet that exceeds the file size limit has no rows but its marker.
  */
 function unzipWorkbook(bytes: Uint8Array): {files: WorkbookFiles; sheetSizes: ReadonlyMap<string, number>} {
   const sheetSizes = new Map<string, number>();
@@ -120,7 +163,7 @@ function unzipWorkbook(bytes: Uint8Array): {files: WorkbookFiles; sheetSizes: Re
   for (const [path, size] of sheetSizes) {
     if (size <= SHEET_PREVIEW_BYTES) continue;
     const sheet = findFileTooLargeError(size) ? undefined : unzipFiles(bytes, ({name}) => name === path)[path];
-    files[path] = strToU8(sheet ? truncateSheet(sheet, path) : EMPTY_SHEET);
+    files[path] = strToU8(truncateSheet(sheet ?? new Uint8Array(), path));
   }
   return {files, sheetSizes};
 }
@@ -167,10 +210,19 @@ async function readAllSheets(files: WorkbookFiles, {keepsDollarSigns}: TablePars
 
 const WORKBOOK_XML_PATH = "xl/workbook.xml";
 
+/** Returns the tags of a workbook's hidden sheets. */
+const listHiddenSheets = (xml: string): string[] =>
+  xml.match(/<(?:\w+:)?sheet\b[^>]*\bstate="(?:h|veryH)idden"[^>]*\/>/g) ?? [];
+
+const XML_ENTITIES: Readonly<Record<string, string>> = {amp: "&", lt: "<", gt: ">", quot: '"', apos: "'"};
+
+const readSheetName = (tag: string): string =>
+  (/\bname="([^"]*)"/.exec(tag)?.[1] ?? "").replace(/&(\w+);/g, (entity, name) => XML_ENTITIES[name] ?? entity);
+
 /** Moves hidden sheets to the end of the sheet list, so that a visible sheet wins if two sheets match. */
 function moveHiddenSheetsLast(file: Uint8Array): Uint8Array {
   const xml = strFromU8(file);
-  const hidden = xml.match(/<(?:\w+:)?sheet\b[^>]*\bstate="(?:h|veryH)idden"[^>]*\/>/g) ?? [];
+  const hidden = listHiddenSheets(xml);
   const visible = hidden.reduce((text, sheet) => text.replace(sheet, ""), xml);
   return strToU8(visible.replace(/<\/(?:\w+:)?sheets>/, (end) => hidden.join("") + end));
 }

@@ -53,7 +53,14 @@ export const isSealedFor = (record: SavedResult, settings: unknown): boolean =>
 /** Lists what the checksum of an open plan covers. Copies of a plan change the other settings, which size nothing. */
 const pickSizedSettings = memoize((input: ScenarioInput, catalog: Catalog): ScenarioInput => {
   const complete = omitFieldsWithNoEffect(completeScenario(input, catalog));
-  const {name: _name, currency: _currency, ownBook: _book, fleetColumns: _columns, start: _start, ...sized} = complete;
+  const {name: _name, currency: _currency, ownBook: _book, start: _start, ...settings} = complete;
+  const {
+    fleetColumns: _columns,
+    fleetCells: _cells,
+    fleetSheets: _sheets,
+    fleetEncoding: _encoding,
+    ...sized
+  } = settings;
   return pickNonDefaultFields(sized, catalog);
 });
 

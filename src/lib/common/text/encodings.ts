@@ -1,0 +1,61 @@
+// Decodes text that is not Unicode with the platform's decoders, and finds the likeliest encoding by its bytes.
+
+import {greatest, sum} from "d3-array";
+import {formatList} from "./format.js";
+import {throwInvalidValue} from "./parse.js";
+
+interface LegacyEncoding {
+  readonly name: string;
+  readonly script: string;
+  /** Matches the bytes of the encoding's common characters, one byte to a character. */
+  readonly common: RegExp;
+}
+
+/** An accented letter has a plain one beside it. A symbol such as € stands alone. */
+const WESTERN =
+  /(?<=[A-Za-z])[\xc0-\xff\x92]{1,2}(?![\x80-\xff])|(?<![\x80-\xff])(?:[\xc0-\xff](?![\x80-\xff])|[\x80-\xbf](?![A-Za-z\x80-\xff]))/g;
+const CENTRAL =
+  /(?<=[A-Za-z])[\x80-\xff]{1,3}(?![\x80-\xff])|(?<![\x80-\xff])[\x8a\x8c\x8e\xa3\xaf\xc0-\xff]{1,2}(?=[A-Za-z])/g;
+
+/** The code pages in which Excel saves CSV. Of two that fit equally well, the earlier one applies. */
+export const legacyEncodings: Readonly<Record<string, LegacyEncoding>> = {
+  "windows-1252": {name: "Windows-1252", script: "Western European", common: WESTERN},
+  "windows-1250": {name: "Windows-1250", script: "Central European", common: CENTRAL},
+  "windows-1254": {name: "Windows-1254", script: "Turkish", common: WESTERN},
+  "euc-kr": {name: "EUC-KR", script: "Korean", common: /[\xb0-\xc8][\xa1-\xfe]/g},
+  "windows-1251": {name: "Windows-1251", script: "Cyrillic", common: /[\xc0-\xdf]?[\xb8\xe0-\xff]{2,}/g},
+  gbk: {name: "GBK", script: "Simplified Chinese", common: /[\xa1-\xa3\xb0-\xd7][\xa1-\xfe]/g},
+  shift_jis: {name: "Shift JIS", script: "Japanese", common: /[\x81-\x83\x88-\x98][\x40-\xfc]/g},
+  big5: {name: "Big5", script: "Traditional Chinese", common: /[\xa1\xa4-\xc6][\x40-\x7e\xa1-\xfe]/g}
+};
+
+const SAMPLED_BYTES = 100_000;
+
+/** Returns the standard name of an encoding, such as "shift_jis" for "sjis". Throws if the platform cannot decode it. */
+export function parseEncoding(label: string): string {
+  try {
+    return new TextDecoder(label).encoding;
+  } catch {
+    return throwInvalidValue(`must be an encoding such as ${formatList(Object.keys(legacyEncodings), "or")}`, label);
+  }
+}
+
+/** Without `stream`, Node 20 decodes Windows-1252 as Latin-1, which has no euro sign. */
+export const decodeLegacyText = (bytes: Uint8Array, encoding: string): string =>
+  new TextDecoder(encoding).decode(bytes, {stream: true});
+
+/**
+ * Returns the encoding whose common characters account for the most bytes.
+ *
+ * @param countKnown Counts what a reader recognizes in the decoded text, such as headings. It outranks the bytes.
+ */
+export function guessEncoding(bytes: Uint8Array, countKnown: (text: string) => number): string {
+  const start = bytes.subarray(0, SAMPLED_BYTES);
+  const raw = Array.from(start, (byte) => String.fromCharCode(byte)).join("");
+  const scores = Object.entries(legacyEncodings).map(([id, {common}]) => {
+    const text = decodeLegacyText(start, id);
+    const unusual = sum(raw.replace(common, ""), (byte) => Number(byte > "\x7f"));
+    return {id, known: countKnown(text), faults: unusual + text.split("\ufffd").length};
+  });
+  return greatest(scores, (a, b) => a.known - b.known || b.faults - a.faults)?.id ?? "windows-1252";
+}
