@@ -22,6 +22,7 @@ describe("a count", () => {
     [lines("Cluster,Nodes,Servers|a,0,4|b,0,9"), 2, 13],
     [lines("Cluster,Nodes 2025,Nodes,Nodes FY28|a,2,4,8|b,3,9,12"), 2, 13],
     [lines("Cluster,Nodes Q1 2026 (actual),Nodes Q3 2026 (actual)|a,2,4|b,3,9"), 2, 13],
+    [lines("Cluster,Nodes|a,4 of 4 ready|b,8/9 ready"), 2, 13],
     [lines("Cluster,Nodes 2026,Nodes 2027 (plan)|a,4,8|b,9,12"), 2, 13],
     [lines("Cluster,Masters,Workers now,GPU workers now,Workers 2028,GPU workers 2028|a,3,4,1,8,2"), 1, 7],
     [lines("Env,Nodes per cluster,New York clusters,Boston clusters|Prod,5,2,3"), 5, 25],
@@ -43,6 +44,7 @@ describe("a count", () => {
       ["1 cluster and 5 machines", "1 cluster and 11 machines"]
     ],
     [lines("Cluster,Nodes Jan,Nodes Feb|a,4,8"), ["1 cluster and 4 machines", "1 cluster and 8 machines"]],
+    [lines("Cluster,Nodes (2026),Nodes (2027)|a,4,8"), ["1 cluster and 4 machines", "1 cluster and 8 machines"]],
     [lines("Cluster,Nodes,Nodes|a,4,8"), ["1 cluster and 4 machines", "1 cluster and 8 machines"]]
   ])("is one question in %j, whose answers give the totals that it shows", async (source, totals) => {
     const {fleet, said} = await importFleet(source);

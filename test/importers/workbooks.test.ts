@@ -101,6 +101,11 @@ describe("another sheet", () => {
       ["2 clusters and 13", "12 clusters and 43", "10 clusters and 30"]
     ],
     [
+      "a name beside one for the whole fleet",
+      {Clusters: red, Pipeline: blue},
+      ["2 clusters and 13", "2 clusters and 12", "4 clusters and 25"]
+    ],
+    [
       "other sizes",
       {Red: red, Copy: red.replace("9", "19")},
       ["2 clusters and 13", "2 clusters and 23", "4 clusters and 36"]

@@ -290,6 +290,6 @@ function describeProviders(
   return [
     ...note(regions ? "providers" : "unapplied-providers", names),
     ...note("unknown-providers", listQuotedRowNames(unknown)),
-    ...note("blank-providers", listQuotedRowNames(blank))
+    ...note("blank-providers", [...new Set(listQuotedRowNames(blank))])
   ];
 }

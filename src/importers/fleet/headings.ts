@@ -134,7 +134,7 @@ export function toWords(text: string): string {
     .normalize()
     .replace(/(?<=[a-z])(?=[A-Z][a-z](?!B))|(?<=[a-z]{2})(?=[A-Z])|(?<=[A-Z]{2})(?=[A-Z][a-z]{2})/g, " ")
     .toLowerCase()
-    .replace(/\(s\)| \(\d+\)$|^u_/g, "")
+    .replace(/\(s\)| \(\d{1,3}\)$|^u_/g, "")
     .replace(/[à-ž]/g, (letter) => ({œ: "oe", ł: "l", ø: "avg"})[letter] ?? letter.normalize("NFD").charAt(0))
     .replace(
       /クラスター?|ノード|マスター?|ワーカー?|コントロールプレーン|[集叢][群集]|[节節][点點]|工作|控制|클러스터|노드|마스터|워커|数(?!据)|[总総#%]/g,

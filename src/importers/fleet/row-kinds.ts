@@ -2,6 +2,7 @@
 
 import {greatest} from "d3-array";
 import {type FieldIdByColumnHeading, IGNORE_COLUMN} from "../table/fields.js";
+import {SHEET_HEADING} from "../table/sheets.js";
 import {
   type Column,
   type ColumnSet,
@@ -120,6 +121,7 @@ function findOwner(set: ColumnSet, taken: readonly (Column | undefined)[]): Colu
   const repeating = set.listSpare().filter((column) => column.repeats && !taken.includes(column));
   return (
     greatest(repeating.filter(isOwner), countValues) ??
+    repeating.find(({heading}) => heading === SHEET_HEADING) ??
     repeating.find(({index, subject, measure}) => index === 0 && !subject && !measure)
   );
 }

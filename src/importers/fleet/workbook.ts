@@ -209,8 +209,9 @@ function findCandidates(
 
   // In an inventory of hosts, the other sheets are about the hosts and their clusters too.
   const hasHosts = read.some(({list}) => list.isOtherList);
-  const isAboutHosts = ({set}: MappedList) =>
+  const isAboutHosts = ({set, hasKnownHeadings}: MappedList) =>
     hasHosts &&
+    !hasKnownHeadings &&
     !set.find("nodeRole") &&
     !(set.find("machines", "workers") && (set.find("clusters") || namesClusters(set)));
   const lists = read.filter(({list, clusters}) => list.hasRequiredFields && clusters > 0 && !isAboutHosts(list));
@@ -260,6 +261,12 @@ function listMissing(series: Series, others: Series): string[] {
 const areParts = (series: Series, {geography}: InventoryImportOptions): boolean =>
   series.every(({sheet: {name}}) => isEnvironment(name) || (geography && isPlace(name, geography)));
 
+/** Returns whether a sheet has a name such as "Clusters" or "Current", beside which another sheet is something else. */
+function namesWholeFleet({sheet}: Candidate): boolean {
+  const {measure, qualifier, time} = readHeading(sheet.name);
+  return !qualifier && (measure === "clusters" || time === "current");
+}
+
 /** Returns whether some sheets of counts add up to the clusters or the nodes of others. */
 function sumsUp(series: Series, parts: Series): boolean {
   const matches = (key: "clusters" | "nodes") =>
@@ -270,7 +277,7 @@ function sumsUp(series: Series, parts: Series): boolean {
 /**
  * Returns the sheets with one header that list different clusters.
  *
- * @param versions Receives the sheets that give the same clusters other sizes, if nothing shows which is current.
+ * @param versions Receives the sheets that could be either another version of the fleet or a further part of it.
  */
 function dropRepeats(
   series: Series,
@@ -303,10 +310,16 @@ function dropRepeats(
     ({clusters}) => -clusters
   )) {
     const records = new Set(kept.flatMap(listRecords));
-    const isNew = 2 * listMissing([candidate], kept).length > candidate.names.length;
+    const missing = listMissing([candidate], kept).length;
+    const isNew =
+      missing === candidate.names.length &&
+      !namesWholeFleet(candidate) &&
+      !kept.some(namesWholeFleet) &&
+      getTime(candidate) <= TIMES.indexOf("unstated");
     if (!kept.length || isNew || areParts([...kept, candidate], options)) kept.push(candidate);
     else if (listRecords(candidate).every((record) => records.has(record))) leaveOut([candidate], "same");
-    else if (getTime(candidate) > getTime(kept[0] as Candidate)) leaveOut([candidate], "dated");
+    else if (2 * missing <= candidate.names.length && getTime(candidate) > getTime(kept[0] as Candidate))
+      leaveOut([candidate], "dated");
     else versions.push(candidate);
   }
   return series.filter((candidate) => kept.includes(candidate));

@@ -35,6 +35,8 @@ export function readAnnotatedCell(written: string, field: string, list: Inventor
   if (list === "milestones" || list === "quote") return undefined;
 
   const text = cell.replace(REMARK, "");
+  const [, desired] = list === "classes" ? (/^\d+ ?(?:of|\/) ?(\d+) [a-z]+$/i.exec(text) ?? []) : [];
+  if (desired) return desired;
   if (field.startsWith("memory")) return readMemory(text, cell);
   if (/^(?:cores|coresPerSocket|threads|vcpu)$/.test(field)) return readProcessors(cell, field)?.toString();
   if (field === "clusters" || field === "sites") return /^(\d+)(?: (?:cluster|site|store)s?)?$/i.exec(text)?.[1];
