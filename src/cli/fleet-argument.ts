@@ -1,7 +1,7 @@
 // Resolves the file in a command such as `headroom bom fleet.csv`, which is a fleet list or a saved plan.
 
 import {isObject, tryParseJson} from "../lib/common/text/parse.js";
-import {hasAlignedTable, isManifest, isWebPage, isYaml} from "../lib/inputs/scenario/file-kinds.js";
+import {hasTable, isManifest, isWebPage, isYaml} from "../lib/inputs/scenario/file-kinds.js";
 import {newPlanSettings} from "../lib/inputs/scenario/scale-tiers.js";
 import {findSettingKey} from "../lib/inputs/scenario/short-forms.js";
 import {findImportFlag, type ParsedCommand} from "./arguments.js";
@@ -40,7 +40,7 @@ export function isFleetList(path: string, files: CliEnvironment): boolean {
     return !/\.(?:json|ya?ml|html)$/i.test(path);
   }
   if (isWebPage(text)) return false;
-  if (isManifest(text) || hasAlignedTable(text) || /^\s*(?:\[|- |---\s+- )/.test(text)) return true;
+  if (isManifest(text) || hasTable(text) || /^\s*(?:\[|- |---\s+- )/.test(text)) return true;
 
   // An API's response can also have "clusters" or "name", but a scenario has no list of clusters.
   const json = tryParseJson(text);

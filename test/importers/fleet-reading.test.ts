@@ -77,7 +77,7 @@ describe("a doubt", () => {
     ["Cluster,Masters,Workers,Quorum|a,3,4,2|b,3,9,2", '"Quorum", which could be a count'],
     ["Cluster,Nodes,Wing|a,4,x|b,9,x|c,5,z", 'If "Wing" lists places'],
     ["Cluster,Region,Site,Nodes|a,EU,x,4|b,EU,y,9|c,US,z,5|d,US,z,5", 'To plan by "Site" instead'],
-    ["Cluster,Status,Nodes|a,Live,4|b,Planned,9", 'included the rows whose "Status" is "Planned"']
+    ["Cluster,Status,Nodes|a,Live,4|b,Degraded,9", 'included the rows whose "Status" is "Degraded"']
   ])("about %j is reported", async (text, note) => {
     expect((await importFleet(lines(text))).said).toContain(note);
   });

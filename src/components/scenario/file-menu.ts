@@ -3,7 +3,7 @@
 import {formatMemo} from "../../lib/analyses/compare/workbook.js";
 import {getErrorMessage} from "../../lib/common/text/parse.js";
 import {type ScenarioInput, scenarioFields} from "../../lib/inputs/scenario/fields.js";
-import {hasAlignedTable, isManifest, isYaml} from "../../lib/inputs/scenario/file-kinds.js";
+import {hasTable, isManifest, isYaml} from "../../lib/inputs/scenario/file-kinds.js";
 import {
   type ParsedScenarioQuery,
   parseSavedScenarioQuery,
@@ -80,7 +80,7 @@ export function createFileMenu(
 
 /** Recognizes manifests, a tool's report, a JSON list of records, and a table whose first line has a heading for names. */
 const isClusterList = (text: string): boolean =>
-  isManifest(text) || hasAlignedTable(text) || /^\s*(?:\[\s*\{|[^{:<#\n]*\bname\b[^:\n]*\n)/i.test(text);
+  isManifest(text) || hasTable(text) || /^\s*(?:\[\s*\{|[^{:<#\n]*\bname\b[^:\n]*\n)/i.test(text);
 
 /** Stores the price book of a saved web page. Another book with its name stays, because other plans may use it. */
 function importBook({input, book}: ScenarioWithAlternatives): ScenarioInput {

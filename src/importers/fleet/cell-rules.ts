@@ -9,6 +9,7 @@ import type {RawImportedTable, RawImportedTableRow as Row} from "../table/raw-ta
 import {findDataRows} from "../table/total-rows.js";
 import {estimateNumber, PLACEHOLDER} from "./columns.js";
 import {readHeading} from "./headings.js";
+import {ALL, toStatus} from "./status.js";
 
 /** The rule that adds up the numbers in each cell. */
 export const SUM = "sum";
@@ -74,6 +75,10 @@ export function correctCells(
     const {labels} = worded.find((column) => column.index === index) ?? {};
     const fillsGaps = rule === SKIP || Number(rule) >= 0;
     const label = fillsGaps || rule === SUM ? undefined : rule;
+    const statuses = label && !labels ? rows.map(({cells}) => toStatus(cells[index] ?? "")) : [];
+    // The rule for a column of words chooses rows, which happens once the totals are checked.
+    if (label && !labels && (label === ALL || label.split("+").some((status) => statuses.includes(toStatus(status)))))
+      continue;
     if (label && !labels?.includes(label))
       throw new Error(formatInventoryImportMessage(tables, "clusters/unknown-rule", {heading, rule, labels}));
 

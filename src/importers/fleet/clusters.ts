@@ -133,6 +133,7 @@ function joinTables(parts: readonly FleetPart[]): FleetTable {
   const all = parts.map(({table}) => table);
   return {
     ...(all[0] as FleetTable),
+    source: {...(all[0] as FleetTable).source, omissions: all.flatMap(({source}) => source.omissions ?? [])},
     has: (field) => all.some(({has}) => has(field)),
     layout: joinLayouts(all.map(({layout}) => layout)),
     emptySites: all.flatMap(({emptySites}) => emptySites),

@@ -6,7 +6,7 @@ import {isNumericCell} from "../table/cell-numbers.js";
 import {type ColumnToFieldMapping, toStandardUnitFieldId} from "../table/column-mapping.js";
 import {IGNORE_COLUMN} from "../table/fields.js";
 import type {RawImportedTableRow} from "../table/raw-table.js";
-import {type Heading, namesIdentifier, readHeading, toWords} from "./headings.js";
+import {type Heading, isDetail, namesIdentifier, readHeading, toWords} from "./headings.js";
 
 export interface Column extends Heading {
   readonly heading: string;
@@ -45,7 +45,7 @@ export function describeColumn({heading, index}: ColumnToFieldMapping, rows: rea
     // A size such as "12 nodes" is that of one cluster.
     ...(namesUnit &&
       (meaning.measure ?? "amount") === "amount" &&
-      meaning.subject !== "detail" && {
+      !isDetail(meaning) && {
         measure: "machines",
         qualifier: "",
         per: meaning.isTotal ? undefined : "cluster"

@@ -5,6 +5,7 @@ import {type Column, type ColumnSet, holdsCounts, isSumOf, rankColumns} from "./
 import {isForToday, TIMES} from "./dated-columns.js";
 import {type Geography, isPlace} from "./geography.js";
 import {
+  isDetail,
   isEnvironment,
   isPlainCount,
   type Measure,
@@ -183,7 +184,9 @@ function assignRoles(set: ColumnSet): void {
   }
 
   // Beside a control plane, each kind of node that is not a total is a kind of worker.
-  const kinds = listCounting(set, "machines").filter((column) => column.qualifier && namesNodes(column) && !column.per);
+  const kinds = listCounting(set, "machines").filter(
+    (column) => column.qualifier && namesNodes(column) && !column.per && !column.isTotal
+  );
   if (!set.find("workers", "machines") && set.find(...CONTROL_PLANE_FIELDS) && !isPivot)
     if (!listCounting(set, "machines").some(({qualifier}) => !qualifier)) set.assign("workers", kinds[0]);
 
@@ -288,7 +291,7 @@ export function listBareCounts(set: ColumnSet): Column[] {
   const bare = set.listNumbers().filter((column) => holdsCounts(column) && !column.isOtherQuantity && !column.isTotal);
   return bare.filter(
     ({measure, subject, time}) =>
-      (!measure || measure === "amount" || measure === "sites") && subject !== "detail" && time !== "bound"
+      (!measure || measure === "amount" || measure === "sites") && !isDetail({subject}) && time !== "bound"
   );
 }
 

@@ -4,6 +4,7 @@ import {greatest, groups, least} from "d3-array";
 import type {ColumnToFieldMapping} from "../table/column-mapping.js";
 import {IGNORE_COLUMN} from "../table/fields.js";
 import type {Column} from "./columns.js";
+import {isDetail} from "./headings.js";
 
 /** The times that a heading can state, from the one that is most surely today. */
 export const TIMES: readonly Column["time"][] = ["current", "unstated", "desired", "dated", "other"];
@@ -24,7 +25,7 @@ const isBare = ({measure, qualifier}: Column): boolean => !qualifier && (measure
 export function resolveDates(columns: readonly Column[], mappings: readonly ColumnToFieldMapping[]): DatedColumns {
   const getMapping = (column: Column) => mappings[columns.indexOf(column)] as ColumnToFieldMapping;
   const counts = columns.filter(
-    (column) => column.isNumeric && column.time !== "bound" && !column.isOtherQuantity && column.subject !== "detail"
+    (column) => column.isNumeric && column.time !== "bound" && !column.isOtherQuantity && !isDetail(column)
   );
   const main = counts.filter(
     (column) =>

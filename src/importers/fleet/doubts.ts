@@ -13,12 +13,12 @@ import type {RawImportedTableRow as Row} from "../table/raw-table.js";
 import {type Column, type ColumnSet, countValues, estimateNumber, holdsCounts, isSumOf, liesWithin} from "./columns.js";
 import {CONTROL_PLANE_FIELDS, isProductOf} from "./count-columns.js";
 import {isForToday} from "./dated-columns.js";
-import {isEnvironment} from "./headings.js";
+import {isDetail, isEnvironment} from "./headings.js";
 import {holdsPlaces, PLACE_SUBJECTS} from "./place-columns.js";
 import {recognizeProvider} from "./provider-names.js";
-import {isStatusCell} from "./row-filters.js";
 import {getRowKind} from "./row-kinds.js";
 import {isClose, listStatedTotals, type SizeSeries} from "./scope.js";
+import {isStatusCell} from "./status.js";
 
 const SIZE_FIELDS = ["machines", "workers", "otherMachines", ...CONTROL_PLANE_FIELDS];
 
@@ -29,7 +29,7 @@ export function listUnexplainedCounts(set: ColumnSet): Column[] {
   const roles = set.find("workers") ? sizes.filter((column) => !set.list("machines").includes(column)) : sizes;
   const spare = set.listNumbers().filter((column) => !column.isOtherQuantity);
   const candidates = spare.filter((column) =>
-    column.measure && column.measure !== "amount" ? column.subject !== "detail" : holdsCounts(column) || column.isTotal
+    column.measure && column.measure !== "amount" ? !isDetail(column) : holdsCounts(column) || column.isTotal
   );
   const used = [...counts, ...sizes];
 

@@ -10,6 +10,9 @@ export type Measure = "controlPlane" | "workers" | "otherRole" | "machines" | "c
 /** What a text names. A `detail`, such as a version or an owner, is neither a place nor a group. */
 export type Subject = keyof typeof wordsBySubject;
 
+/** Returns whether a column describes its row, so that it is neither a name, a place nor a count. */
+export const isDetail = ({subject}: Pick<Heading, "subject">): boolean => subject === "detail" || subject === "status";
+
 export interface Heading {
   /** The lowercase words before any "per". */
   readonly words: string;
@@ -61,7 +64,7 @@ const DATE = anyOf(
 /** The first match applies, so "master nodes" are not all nodes. */
 const wordsByMeasure: Readonly<Record<Measure, RegExp>> = {
   controlPlane: anyOf(
-    "masters? masterknoten (?:head|manager|management|mgmt)(?=_nodes?) control_planes? ctrl_planes? control controllers? ctrl cps? maitres? maestros? mestres? masterow steuer\\S+ plano_de_control\\S* plan_de_controle マスター? コントロールプレーン 主 控制 마스터 мастер\\S*"
+    "masters? masterknoten (?:head|manager|management|mgmt)(?=_nodes?) control_planes? ctrl_planes? control controllers? ctrl cps? maitres? maestros? mestres? masterow steuer\\S+ plano_de_control\\S* plan_de_controle マスター? コントロールプレーン 主 控制 管理 마스터 мастер\\S*"
   ),
   workers: anyOf(
     "workers? ^w(?=_desired) workerknoten agents? computes? data_plane trabajadores trabajo travail\\S* trabalh\\S+ arbeit\\S+ workerow robocz\\S+ ワーカー? 工作 워커 воркер\\S* рабоч\\S+"
@@ -76,6 +79,9 @@ const wordsByMeasure: Readonly<Record<Measure, RegExp>> = {
 /** The first match applies, so a "cluster region" is a region. */
 const wordsBySubject = {
   state: anyOf("^(?:state|province)(?:_(?:per|or)?_(?:state|province|code))?$"),
+  status:
+    anyOf(`(?:status|lifecycle|phase)$ ^(?:estado|estatus|situacao|situacion|statut|etat|stato|zustand|stan|stav|tila|durum\\S*)$
+    статус состояние 状態 状況 状态 狀態 ステータス 상태`),
   detail: anyOf(`versions? release notes? comments? remarks? description owners? contact manager email url ip address
     status state phase health age date timestamp created updated os image cni kernel runtime namespace subscription account
     resource_group cost_cent(?:er|re) labels?(?<!row_labels) tags? time_zone bemerkung\\S* kommentar`),
@@ -137,7 +143,7 @@ export function toWords(text: string): string {
     .replace(/\(s\)| \(\d{1,3}\)$|^u_/g, "")
     .replace(/[à-ž]/g, (letter) => ({œ: "oe", ł: "l", ø: "avg"})[letter] ?? letter.normalize("NFD").charAt(0))
     .replace(
-      /クラスター?|ノード|マスター?|ワーカー?|コントロールプレーン|[集叢][群集]|[节節][点點]|工作|控制|클러스터|노드|마스터|워커|数(?!据)|[总総#%]/g,
+      /クラスター?|ノード|マスター?|ワーカー?|コントロールプレーン|[集叢][群集]|[节節][点點]|工作|控制|클러스터|노드|마스터|워커|状[態況态]|狀態|상태|管理(?=[节節])|数(?!据)|[总総#%]/g,
       " $& "
     )
     .replace(COMPOUND, (compound) => compound.replace(COMPOUND_PART, "$& "))

@@ -4,6 +4,7 @@ import type {InventoryImportOptions, ParsedInventoryRow as Row} from "../table/l
 import {namesExternal, namesSelfManaged, recognizeControlPlaneType} from "./control-plane-types.js";
 import {CONTROL_PLANE_FIELDS} from "./count-columns.js";
 import {findCloud} from "./geography.js";
+import {isDetail} from "./headings.js";
 import type {MappedList} from "./map-list.js";
 import {selectsProvider} from "./place-columns.js";
 import {recognizeProvider} from "./provider-names.js";
@@ -25,7 +26,7 @@ export function markManaged(
   const {geography} = options;
   const headings = kind === "pivot" ? [] : set.list("name", "clusters", "machines", "workers");
   const stated = tool?.service ?? headings.map(({heading}) => heading).find(mentionsService);
-  const texts = set.all.filter(({isNumeric, subject}) => !isNumeric && subject !== "detail");
+  const texts = set.all.filter(({isNumeric, subject}) => !isNumeric && !isDetail({subject}));
   const controlPlane = set.find(...CONTROL_PLANE_FIELDS);
   const written = new Map(source.rows.map(({place, cells}) => [place, cells[controlPlane?.index ?? -1] ?? ""]));
   const clouds = new Map(

@@ -23,6 +23,7 @@ import {type Ambiguity, mapHeadings} from "./questions.js";
 import {isReleasedSize} from "./released-names.js";
 import {assignClusterParts, assignRowName, getRowKind, type RowKind} from "./row-kinds.js";
 import {flattenSheet, lacksHeader} from "./sheet-layout.js";
+import {ALL, findStatusDoubt, toStatus} from "./status.js";
 import {assignTexts} from "./text-columns.js";
 
 /** A fleet list whose columns have their fields. Its rows may still be invalid. */
@@ -101,7 +102,7 @@ export function mapFleetTable(
 
   const {tool} = chosen;
   const hasToolSizes = Boolean(tool && set.find("machines", "workers"));
-  const isToolOutput = hasToolSizes || Boolean(tool && ![",", ";"].includes(separator));
+  const isToolOutput = hasToolSizes || Boolean(tool && !set.find("node") && ![",", ";"].includes(separator));
   const guesses: string[] = [];
   const ambiguities: (Ambiguity | undefined)[] = [];
   if (!isFromObjects) {
@@ -118,6 +119,7 @@ export function mapFleetTable(
       askRegion(assignPlaces(set, options), tables, options)
     );
     assignTexts(set, tables, options);
+    if (!isToolOutput && !set.find("node")) ambiguities.push(askStatus(set, choices, tables, options));
   }
 
   const hasKnownHeadings = isFromObjects || isReleasedList(set);
@@ -221,6 +223,39 @@ function askCells(
       }))
     }
   );
+}
+
+const MAX_STATUS_ANSWERS = 3;
+
+/** Asks which statuses count, if some are neither those of running clusters nor of retired ones. */
+function askStatus(
+  set: ColumnSet,
+  {cells}: ColumnChoices,
+  tables: InventoryImportLookupTables,
+  {isLegacy}: InventoryImportOptions
+): Ambiguity | undefined {
+  const doubt = findStatusDoubt(set);
+  if (!doubt || cells[doubt.column.heading]) return undefined;
+
+  const {column, running, others} = doubt;
+  const quote = (statuses: readonly string[]) =>
+    formatTruncatedList(statuses.map((status) => `"${column.filled.find((cell) => toStatus(cell) === status)}"`));
+  const subsets = [
+    running,
+    ...(others.length > 1 && others.length <= MAX_STATUS_ANSWERS ? others.map((other) => [...running, other]) : [])
+  ];
+  const answers = [
+    ...subsets.map((statuses) => ({
+      label: `Only ${quote(statuses)}`,
+      choices: {cells: mapHeadings(statuses.join("+"), [column])}
+    })),
+    {label: `Also ${quote(others)}`, choices: {cells: mapHeadings(ALL, [column])}}
+  ];
+  return {
+    text: formatInventoryImportMessage(tables, "clusters/ask-status", {names: quoteHeadings([column])}),
+    answers,
+    ...(isLegacy && {chosen: subsets.length, isAssumed: true})
+  };
 }
 
 /** Asks whether the regions are in the column whose heading says so, or in the one that holds places. */

@@ -5,7 +5,7 @@ import type {InventoryImportOptions} from "../table/list.js";
 import {type Column, type ColumnSet, countValues, liesWithin, rankColumns} from "./columns.js";
 import {findState, isPlace} from "./geography.js";
 import {namesIdentifier, namesStores, type Subject} from "./headings.js";
-import {isStatusCell} from "./row-filters.js";
+import {isStatusCell} from "./status.js";
 
 /** The headings that can only mean a region, from the likeliest. */
 const REGION_HEADINGS = ["region", "data center", "datacenter", "location", "zone"];
@@ -14,7 +14,7 @@ export const PLACE_SUBJECTS: readonly (Subject | undefined)[] = ["region", "site
 
 /** Matches a name such as "Mid-Atlantic", "North Campus" or "DC2", but not an identifier such as "prod-east". */
 const PLACE_NAME =
-  /(?:^|[ -])(?:(?:North|South|Mid)-?(?:[Ee]ast|[Ww]est)?(?:ern)?|(?:East|West)(?:ern)?|Central|Nord|Süd|Ost|Atlantic|Pacific|Gulf|Lakes|Coast|Mountain|Plains|Valley|Midlands|Campus|Building|Plant|Site|Hall|HQ|DC ?\d*)(?:$|[ -])/;
+  /(?:^|[ -])(?:(?:North|South|Mid)-?(?:[Ee]ast|[Ww]est)?(?:ern)?|(?:East|West)(?:ern)?|Central|Nord|Süd|Ost|Atlantic|Pacific|Gulf|Lakes|Coast|Mountain|Plains|Valley|Midlands|Campus|Building|Plant|Site|Hall|HQ|DC ?\d*)(?:$|[ -])|[^ -~]\d*DC\d*$/;
 const SAMPLED_NAMES = 30;
 
 function holdsMostly({filled}: Column, test: (name: string) => unknown): boolean {
@@ -27,7 +27,8 @@ export const holdsPlaces = (column: Column, {geography}: InventoryImportOptions)
   holdsMostly(column, (name) => PLACE_NAME.test(name) || (geography && isPlace(name, geography)));
 
 const holdsStates = (column: Column, {geography}: InventoryImportOptions): boolean =>
-  column.subject === "state" &&
+  (column.subject === "state" ||
+    (!column.subject && countValues(column) > 2 && column.filled.every(({length}) => length === 2))) &&
   !column.filled.every(isStatusCell) &&
   holdsMostly(column, (name) => geography && findState(name, geography));
 
@@ -57,7 +58,7 @@ export function assignPlaces(set: ColumnSet, options: InventoryImportOptions): C
   const about = (subject: Subject) => set.listTexts().filter((column) => column.subject === subject);
   const found = {
     city: about("city"),
-    state: about("state").filter((column) => holdsStates(column, options)),
+    state: set.listTexts().filter((column) => holdsStates(column, options)),
     country: about("country")
   };
   for (const [field, [column]] of Object.entries(found))

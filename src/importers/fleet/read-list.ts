@@ -69,7 +69,9 @@ export function readFleetTable(
   ).map((row) => fillCounts(row, list));
   const listed = readInventoryRows(list, "classes", tables, {dataRows: filled, notes: totalNotes});
   const isToolOutput = list.isToolOutput && list.hasKnownHeadings;
-  const kept = isToolOutput ? {rows: listed.rows, notes: []} : filterFleetRows(listed.rows, set, tables);
+  const kept = isToolOutput
+    ? {rows: listed.rows, notes: []}
+    : filterFleetRows(listed.rows, set, list.choices.cells, tables, options.today);
   const table = {...listed, rows: kept.rows, notes: [...listed.notes, ...kept.notes]};
 
   const regionHeadings = findRegionHeadings(set, source.title, options.geography);

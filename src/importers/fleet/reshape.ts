@@ -50,8 +50,21 @@ export function groupByCluster(rows: readonly Row[], partField: string): Row[][]
     const hasOwnControlPlanes = places.every((local) => local.some((row) => isControlPlaneRow(row, partField)));
     const isStretched =
       sum(all, (row) => Number(isControlPlaneRow(row, partField))) <= MAX_CONTROL_PLANE && partField === "node";
+    if (hasRepeatedParts && partField === "nodePool") return places.flatMap(splitByOwner);
     return hasRepeatedParts || (hasOwnControlPlanes && !isStretched) ? places : [named];
   });
+}
+
+/** Splits pools whose names repeat by a column before the cluster's name, such as the account, that tells them apart. */
+function splitByOwner(pools: Row[]): Row[][] {
+  const isUnique = (rows: readonly Row[]) => new Set(rows.map(({cell}) => cell("nodePool"))).size === rows.length;
+  const [first] = pools;
+  if (!first?.cell("nodePool") || isUnique(pools)) return [pools];
+  const splits = first.cells
+    .slice(0, Math.max(0, first.cells.indexOf(first.cell("name"))))
+    .map((_, index) => groups(pools, ({cells}) => cells[index]).map(([, own]) => own));
+  // A column of row numbers would make each pool a cluster.
+  return splits.find((owners) => owners.every(isUnique) && owners.length < pools.length) ?? [pools];
 }
 
 /** Turns the rows of each cluster's nodes into one row. */

@@ -8,42 +8,34 @@ import type {ParsedInventoryRow as Row} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "../table/messages.js";
 import {type Column, type ColumnSet, PLACEHOLDER} from "./columns.js";
 import {CONTROL_PLANE_FIELDS, namesClusters} from "./count-columns.js";
+import {readHeading} from "./headings.js";
 import {getRowKind} from "./row-kinds.js";
+import {ALL, holdsStatus, isInService, NO, PLANNED, RETIRED, toStatus} from "./status.js";
+
+/** The user's rule for each heading. For a status, it lists the values that count. */
+type Rules = Readonly<Record<string, string>>;
 
 interface Filtered {
   readonly rows: readonly Row[];
   readonly notes: readonly {readonly id: MessageKey<"clusters">; readonly params: MessageParams}[];
 }
 
-const STATUS_HEADING = /^(?:(?:\S+ )?(?:status|lifecycle|phase)|state|estado|statut|etat|stato)$/;
 const FLAG_HEADING = /^(?:(?:is |still )?active|aktiv|in (?:scope|use|service)|includ\S+(?: in .*)?|enabled)$/;
-const IN_SERVICE =
-  /^(?:active|live|running|ready|healthy|ok|up|updating|online|available|provisioned|succeeded|operational|installed|deployed|(?:in )?(?:production|prod|service|use|betrieb)|aktiv|acti[fv]o?|ativo|powered ?on|yes|y|true|ja|x)$/i;
-const NO = /^(?:no|n|false|nein)$/i;
-const RETIRED =
-  /^(?:decommissioned|decomm?(?:'?e?d)?|retired|deleted|destroyed|terminated|removed|cancell?ed|closed|stillgelegt|abgebaut)\b/i;
-const PLANNED =
-  /^(?:planned|proposed|future|requested|pending|on order|not (?:yet )?built|to be built|geplant|pr[eé]v[iu]\w*|planificado)\b/i;
 const MANAGEMENT = /^(?:management|mgmt|hub|local)(?: cluster)?(?: \(.*\))?$/i;
 const WORKLOAD = /^(?:workload|spoke|downstream)(?: cluster)?(?: \(.*\))?$/i;
-
-/** Returns whether a cell is a status or a flag, such as "Live" or "No". */
-export const isStatusCell = (cell: string): boolean => IN_SERVICE.test(cell) || NO.test(cell);
-
-/** Returns whether a text, such as the name of a sheet, marks clusters that are retired or not yet built. */
-export const isOutOfService = (text: string): boolean =>
-  RETIRED.test(text) || PLANNED.test(text) || text.toLowerCase().startsWith("archiv");
 
 /** Returns the rows that count, with a note on those that do not, and on those that may not. */
 export function filterFleetRows(
   all: readonly Row[],
   set: ColumnSet,
-  tables: InventoryImportLookupTables
+  rules: Rules,
+  tables: InventoryImportLookupTables,
+  today = ""
 ): {rows: readonly Row[]; notes: string[]} {
   let rows = all;
   const notes: string[] = [];
   for (const filter of [dropInactive, keepOneDate, dropRepeatedClusters, noteDoubtfulRows]) {
-    const filtered = filter(rows, set);
+    const filtered = filter(rows, set, rules, today);
     rows = filtered.rows;
     notes.push(...filtered.notes.map(({id, params}) => formatInventoryImportMessage(tables, `clusters/${id}`, params)));
   }
@@ -54,20 +46,33 @@ export function filterFleetRows(
 const listWordColumns = (set: ColumnSet): Column[] =>
   set.all.filter((column) => !column.isNumeric && (!set.isFixed(column) || set.list("status").includes(column)));
 
+function hasPassed(cell: string, today: string): boolean {
+  const parsed = parsePartialDate(cell.slice(0, 10));
+  return "date" in parsed && (!today || parsed.date <= today);
+}
+
 /** Drops the retired clusters, those that are marked as management or out of scope, and planned ones that have no size yet. */
-function dropInactive(all: readonly Row[], set: ColumnSet): Filtered {
+function dropInactive(all: readonly Row[], set: ColumnSet, rules: Rules, today: string): Filtered {
   const sizes = set.list("machines", "workers");
   const lacksSize = ({cells}: Row) =>
     sizes.length > 0 && sizes.every(({index}) => cells[index] === "0" || PLACEHOLDER.test(cells[index] ?? ""));
   let rows = all;
-  const notes = listWordColumns(set).flatMap(({heading, words, index, filled}) => {
+  const notes = listWordColumns(set).flatMap((column) => {
+    const {heading, words, index, filled} = column;
+    const isStatus = holdsStatus(column, set);
+    const kept = rules[heading] && rules[heading] !== ALL ? rules[heading].split("+").map(toStatus) : undefined;
     // The management clusters are what Headroom sizes, and not part of the fleet.
     const marksRoles = getRowKind(set) !== "node" && filled.some((cell) => WORKLOAD.test(cell));
     const isInactive = (row: Row) => {
       const cell = row.cells[index] ?? "";
+      if (kept) return !PLACEHOLDER.test(cell) && !kept.includes(toStatus(cell));
+      // A column such as "Deleted at" marks its rows by a date. One that has not come yet is in a plan.
+      if (RETIRED.test(words) && !words.includes("date")) return isInService(cell) || hasPassed(cell, today);
+      if (words === "template" && getRowKind(set) === "node") return cell.toLowerCase() === "true";
       if (marksRoles) return MANAGEMENT.test(cell);
       if (FLAG_HEADING.test(words)) return NO.test(cell);
-      return STATUS_HEADING.test(words) && (RETIRED.test(cell) || (PLANNED.test(cell) && lacksSize(row)));
+      const status = isStatus || column.subject === "state" ? toStatus(cell) : "";
+      return RETIRED.test(status) || (PLANNED.test(status) && lacksSize(row));
     };
     const inactive = rows.filter(isInactive);
     rows = rows.filter((row) => !isInactive(row));
@@ -115,14 +120,23 @@ function dropRepeatedClusters(rows: readonly Row[], set: ColumnSet): Filtered {
 }
 
 /** Notes each status that may mean that a cluster does not run, and the rows that may be management clusters. */
-function noteDoubtfulRows(rows: readonly Row[], set: ColumnSet): Filtered {
-  const notes = (getRowKind(set) === "node" ? [] : listWordColumns(set)).flatMap(({heading, words, index}) => {
-    const values = [...new Set(rows.map(({cells}) => cells[index] ?? ""))].filter(Boolean);
-    const isStatus = STATUS_HEADING.test(words) && values.some((value) => IN_SERVICE.test(value));
-    const isDoubtful = (value: string) =>
-      isStatus ? !IN_SERVICE.test(value) : MANAGEMENT.test(value) || RETIRED.test(value);
+function noteDoubtfulRows(rows: readonly Row[], set: ColumnSet, rules: Rules): Filtered {
+  const columns = getRowKind(set) === "node" ? set.list("nodeRole") : listWordColumns(set);
+  const notes = columns.flatMap((column) => {
+    const {heading, index} = column;
+    const values = rules[heading] ? [] : [...new Set(rows.map(({cells}) => cells[index] ?? ""))].filter(Boolean);
+    const isStatus = holdsStatus(column, set) && values.some(isInService);
+    const isDoubtful = (value: string) => {
+      if (getRowKind(set) === "node")
+        return (
+          value !== "<none>" && !readHeading(value).measure && readHeading(`${value} nodes`).measure === "machines"
+        );
+      return isStatus ? !isInService(value) : MANAGEMENT.test(value) || RETIRED.test(value);
+    };
     const doubtful = listQuotedRowNames(values.filter(isDoubtful).map((name) => ({name})));
-    return doubtful.length ? [{id: "doubtful-rows" as const, params: {heading, values: doubtful}}] : [];
+    return doubtful.length
+      ? [{id: "doubtful-rows" as const, params: {heading, values: doubtful, isNodes: getRowKind(set) === "node"}}]
+      : [];
   });
   return {rows, notes};
 }

@@ -1,6 +1,6 @@
 // Decides what one row of a fleet list is. The kind follows from the fields of the columns, so `--columns` can state it.
 
-import {greatest} from "d3-array";
+import {greatest, rollup} from "d3-array";
 import {type FieldIdByColumnHeading, IGNORE_COLUMN} from "../table/fields.js";
 import {SHEET_HEADING} from "../table/sheets.js";
 import {
@@ -14,7 +14,8 @@ import {
 } from "./columns.js";
 import {CONTROL_PLANE_FIELDS, listBareCounts, listCounting, namesClusters} from "./count-columns.js";
 import {isForToday} from "./dated-columns.js";
-import {NAME_HEADINGS, namesIdentifier, namesNodePool, readHeading} from "./headings.js";
+import {isDetail, NAME_HEADINGS, namesIdentifier, namesNodePool, readHeading} from "./headings.js";
+import {SECTION_HEADING} from "./sheet-layout.js";
 
 /** The phrases that complete "Each row is a". */
 export const rowKindLabels = {
@@ -91,7 +92,11 @@ function findNodeColumn(set: ColumnSet): Column | undefined {
   const texts = set.listTexts().filter((column) => column !== cluster);
   const hasRoles = texts.some(holdsRoles);
   const node =
-    texts.find(({subject}) => subject === "node") ??
+    rankColumns(
+      texts.filter(({subject}) => subject === "node"),
+      countValues,
+      () => 0
+    ).find((column) => !column.repeats || !texts.some(({subject, repeats}) => subject === "name" && !repeats)) ??
     texts.find(({subject, repeats}) => subject === "name" && (!repeats || hasRoles)) ??
     texts.find(({subject, repeats}) => !subject && !repeats && hasRoles && cluster?.repeats);
   const isGrouped = set.find("clusters") ?? listCounting(set, "clusters").find((column) => column !== cluster);
@@ -107,11 +112,35 @@ function findAmount(set: ColumnSet): Column | undefined {
 function assignNodes(set: ColumnSet, node: Column | undefined): void {
   const roles = set.listSpare().filter((column) => column !== node && column.repeats && column.subject !== "cluster");
   const role = roles.find((column) => column.subject === "role" && holdsRoles(column)) ?? roles.find(holdsRoles);
-  const cluster = findClusterColumn(set) ?? findOwner(set, [node, role]);
+  const cluster = checkControlPlanes(findClusterColumn(set), set, role ?? node) ?? findOwner(set, [node, role]);
 
   set.assign("node", node);
   set.assign("name", cluster);
   if (!set.find("nodeRole")) set.assign("nodeRole", role);
+}
+
+/**
+ * Returns a column whose values each have the control plane of one cluster, if those of the named column have too many.
+ * An export of VMs names the cluster of hosts, and has the Kubernetes cluster in a folder or a tag.
+ */
+function checkControlPlanes(named: Column | undefined, set: ColumnSet, roles: Column | undefined): Column | undefined {
+  if (!named || !roles || set.isFixed(named)) return named;
+  const rows = roles.cells.flatMap((cell, row) => (namesControlPlane(cell) ? row : []));
+  const listSizes = ({cells}: Column) => [
+    ...rollup(
+      rows,
+      ({length}) => length,
+      (row) => cells[row]
+    ).values()
+  ];
+  if (!listSizes(named).every((size) => size > 5)) return named;
+
+  const fits = (column: Column) =>
+    column.repeats &&
+    !column.subject &&
+    listSizes(column).length >= countValues(column) - 1 &&
+    listSizes(column).every((size) => [1, 3, 5].includes(size));
+  return (rows.length ? set.listTexts().find(fits) : undefined) ?? named;
 }
 
 /** Finds the column that tells the clusters apart if none is called so, such as the store that a node is in. */
@@ -121,7 +150,7 @@ function findOwner(set: ColumnSet, taken: readonly (Column | undefined)[]): Colu
   const repeating = set.listSpare().filter((column) => column.repeats && !taken.includes(column));
   return (
     greatest(repeating.filter(isOwner), countValues) ??
-    repeating.find(({heading}) => heading === SHEET_HEADING) ??
+    repeating.find(({heading}) => heading === SHEET_HEADING || heading === SECTION_HEADING) ??
     repeating.find(({index, subject, measure}) => index === 0 && !subject && !measure)
   );
 }
@@ -132,7 +161,7 @@ function assignPools(set: ColumnSet, amount: Column | undefined): void {
   const texts = set.listTexts().filter((column) => column !== named);
   const role =
     set.find("nodeRole") ??
-    texts.find((column) => column.subject !== "detail" && column.subject !== "name" && holdsRoles(column));
+    texts.find((column) => !isDetail(column) && column.subject !== "name" && holdsRoles(column));
   const namedPool = set.find("nodePool") ?? texts.find(namesNodePool) ?? texts.find(({subject}) => subject === "pool");
   const headed =
     namedPool && namesNodePool(namedPool) ? texts.find(({words}) => NAME_HEADINGS.includes(words)) : undefined;

@@ -8,7 +8,10 @@ import {isTotalLabel} from "../table/total-rows.js";
 import type {Column} from "./columns.js";
 import {isPlainCount, readHeading} from "./headings.js";
 
-const MARKDOWN = /^(\*\*|__|[*`])(.+)\1$/;
+/** The heading of the column that holds the title of each row's section. */
+export const SECTION_HEADING = "Section";
+
+const MARKDOWN = /^(\*\*|__|[*`])(.+)\1$|^\[([^\]]+)\]\([^)]*\)$/;
 const DITTO = /^(?:["”〃]|''|ditto|same as above)$/i;
 const REGION_LABEL = /(?:^|[\s,;/'"])(?:region|site|location|datacenter)['"]? ?[=:] ?['"]?([\w.-]+)/i;
 const REMARK = /^(?:[*#†(]|(?:notes?|source|nb|legend|updated)\b)|\S+ \S+ \S+ \S+/i;
@@ -20,8 +23,8 @@ const countFilled = ({cells}: Row): number => cells.filter(Boolean).length;
 export function flattenSheet(source: RawImportedTable, tables: InventoryImportLookupTables): RawImportedTable {
   if (source.isFromObjects) return source;
 
-  const toPlain = (cell: string) => cell.replace(MARKDOWN, "$2");
-  const headed = liftRegionLabel(joinHeaderRows(addMissingHeader(source)));
+  const toPlain = (cell: string) => cell.replace(MARKDOWN, "$2$3");
+  const headed = liftRegionLabel(joinHeaderRows(addMissingHeader(dropMargin(source))));
   const plain: Row[] = [];
   for (const row of headed.rows) {
     const cells = row.cells.map((cell, index) =>
@@ -35,6 +38,19 @@ export function flattenSheet(source: RawImportedTable, tables: InventoryImportLo
 
   const table = splitRoles(liftSections(turnUpright({...headed, rows: plain.filter((row) => !remarks.has(row))})));
   return {...table, notes: [...source.notes, ...notes]};
+}
+
+/** Removes the empty columns to the left of a table. */
+function dropMargin(table: RawImportedTable): RawImportedTable {
+  const {headings, rows, cellsAbove} = table;
+  const margin = headings.findIndex((heading, index) => heading || rows.some(({cells}) => cells[index]));
+  if (margin < 1) return table;
+  return {
+    ...table,
+    headings: headings.slice(margin),
+    cellsAbove: cellsAbove?.slice(margin),
+    rows: rows.map((row) => ({...row, cells: row.cells.slice(margin)}))
+  };
 }
 
 /** Returns whether a list had no headings, so that its columns are only numbered. */
@@ -195,7 +211,7 @@ function liftSections(table: RawImportedTable): RawImportedTable {
     const cells = headings.map((_, index) => row.cells[index] ?? "");
     return {...row, cells: isOwnColumn ? cells.with(0, cells[0] || title) : [...cells, title]};
   });
-  return {...table, headings: isOwnColumn ? headings : [...headings, "Section"], rows: records};
+  return {...table, headings: isOwnColumn ? headings : [...headings, SECTION_HEADING], rows: records};
 }
 
 /**

@@ -9,10 +9,11 @@ import {SHEET_HEADING} from "../table/sheets.js";
 import {type Column, type ColumnSet, countValues, rankColumns} from "./columns.js";
 import {namesControlPlaneKind, recognizeControlPlaneType} from "./control-plane-types.js";
 import {MAX_SINGLE_CLUSTERS} from "./fleet-rows.js";
-import {isEnvironment, isPlainCount} from "./headings.js";
+import {isDetail, isEnvironment, isPlainCount} from "./headings.js";
 import {findHolding, selectsProvider} from "./place-columns.js";
 import {recognizeProvider} from "./provider-names.js";
 import {getRowKind} from "./row-kinds.js";
+import {holdsStatus} from "./status.js";
 
 const RATE_HEADING = /^(?:(?:annual|yearly|yoy) )?growth(?: (?:rate|%|yoy))*$/;
 /** The headings of columns that group clusters, apart from their environment. */
@@ -53,7 +54,7 @@ function findProvider(set: ColumnSet, options: InventoryImportOptions): Column |
     const {subject, measure, words, filled} = column;
     if (subject === "provider") return words !== "cluster type" || rateCells(column) > 0;
     if (measure === "controlPlane" && isPlainCount(column)) return true;
-    const listsServices = subject !== "detail" && filled.some((cell) => recognizeControlPlaneType(cell) === "managed");
+    const listsServices = !isDetail({subject}) && filled.some((cell) => recognizeControlPlaneType(cell) === "managed");
     return listsServices && selectsProvider(options) && rateCells(column) > 1;
   };
   const rateHeading = ({subject, words}: Column) => Number(subject === "provider") + Number(words === "provider");
@@ -67,7 +68,7 @@ function assignName(set: ColumnSet): void {
 
   const labels = set
     .listTexts()
-    .filter(({subject, filled}) => subject !== "detail" && subject !== "flavor" && !filled.every(isNumericCell));
+    .filter(({subject, filled}) => !isDetail({subject}) && subject !== "flavor" && !filled.every(isNumericCell));
   const type = labels.find(({subject}) => subject === "provider");
   const identifier = set.listNumbers().find(({index, repeats}) => index === 0 && !repeats);
   const unique = labels.filter(({repeats}) => !repeats);
@@ -89,7 +90,7 @@ function findGroup(set: ColumnSet, {classes}: ScenarioInput): Column | undefined
     !name || (getRowKind(set) === "cluster" ? name.cells.length : new Set(name.filled).size) > MAX_SINGLE_CLUSTERS;
   const repeating = set.listTexts().filter(({repeats}) => repeats);
   const implied =
-    repeating.find(({subject}) => subject === "environment") ??
+    repeating.find((column) => column.subject === "environment" && !holdsStatus(column, set)) ??
     repeating.find(({heading, filled}) => heading === SHEET_HEADING && filled.every(isEnvironment)) ??
     repeating.find(({words}) => GROUP_HEADING.test(words));
   return repeating.find(({words}) => words === "group") ?? (isLong || repeating.some(isRate) ? implied : undefined);

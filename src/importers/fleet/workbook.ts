@@ -1,6 +1,6 @@
 // Decides which sheets of a workbook list the fleet, and accounts for every other one.
 
-import {groups, sort, sum} from "d3-array";
+import {greatest, groups, sort, sum} from "d3-array";
 import type {DecodedSheet, DecodedTableText} from "../../lib/common/text/files.js";
 import {formatTruncatedList} from "../../lib/common/text/message-template.js";
 import {describeSheets} from "../../lib/common/text/sheets.js";
@@ -16,10 +16,10 @@ import type {Column} from "./columns.js";
 import {CONTROL_PLANE_FIELDS, namesClusters} from "./count-columns.js";
 import {TIMES} from "./dated-columns.js";
 import {isPlace} from "./geography.js";
-import {isEnvironment, readHeading} from "./headings.js";
+import {isEnvironment, namesIdentifier, readHeading} from "./headings.js";
 import {type MappedList, mapFleetTable, parseFleetTable} from "./map-list.js";
 import type {Ambiguity} from "./questions.js";
-import {isOutOfService} from "./row-filters.js";
+import {isOutOfService} from "./status.js";
 
 export type FleetSource = ListSource | DecodedTableText;
 
@@ -129,7 +129,9 @@ function mapWorkbook(
     else if (chosen || listsClusters(series)) further.push(series);
   }
 
-  const parts = chosen ? [main, ...further] : [main];
+  // Sheets that are all named for places or environments are parts of one fleet, however each is laid out.
+  const isSettled = chosen !== undefined || (!versions.length && areParts([...main, ...further.flat()], options));
+  const parts = isSettled ? [main, ...further] : [main];
   const used = all.filter((sheet) => [...parts.flat(), ...joined].some((candidate) => candidate.sheet === sheet));
   const stacked = parts.map((series) =>
     parts.flat().length > 1 ? stackSheets(series) : (series[0] as Candidate).table
@@ -164,7 +166,7 @@ function mapWorkbook(
     notes: describeSheets(all, used, reasons),
     warnings,
     omissions: unreadable,
-    ambiguity: !chosen && readings.length > 1 ? ambiguity : undefined
+    ambiguity: !isSettled && readings.length > 1 ? ambiguity : undefined
   };
 }
 
@@ -214,7 +216,9 @@ function findCandidates(
     !hasKnownHeadings &&
     !set.find("nodeRole") &&
     !(set.find("machines", "workers") && (set.find("clusters") || namesClusters(set)));
-  const lists = read.filter(({list, clusters}) => list.hasRequiredFields && clusters > 0 && !isAboutHosts(list));
+  const lists = read.filter(
+    ({list, clusters}) => (list.hasRequiredFields || listsIds(list)) && clusters > 0 && !isAboutHosts(list)
+  );
   const leaders = lists.length
     ? lists
     : read.filter(({sheet, list}) => (hasHosts ? list.isOtherList : sheet.status === "likeliest"));
@@ -226,6 +230,10 @@ function findCandidates(
   const visible = matching.filter(({sheet}) => !sheet.isHidden);
   return {candidates: visible.length ? visible : matching, unreadable};
 }
+
+/** Returns whether a sheet has a row for each cluster ID, by which another sheet can give the sizes. */
+const listsIds = ({set}: MappedList): boolean =>
+  set.all.some((column) => column.subject === "cluster" && namesIdentifier(column) && !column.repeats);
 
 /** Groups the sheets that have the same headings, apart from those that are ignored. */
 function groupByHeader(candidates: readonly Candidate[]): Series[] {
@@ -251,10 +259,22 @@ function rateDetail(series: Series): number {
   return 8 * Number(listsClusters(series)) + 4 * Number(hasSizes) + (isGrouped(series) ? 0 : 2 + Number(isPerCluster));
 }
 
+const indexNames = (series: Series): Set<string> =>
+  new Set(series.flatMap(({names}) => names.map(normalizeColumnHeading)));
+
+/** Finds the column by which a sheet refers to the clusters of others. It can be an ID beside its own names. */
+function findKey({list: {set}}: Candidate, others: Series): Column | undefined {
+  const known = indexNames(others);
+  const countKnown = ({filled}: Column) => filled.filter((cell) => known.has(normalizeColumnHeading(cell))).length;
+  const keys = set.all.filter((column) => column.subject === "cluster" && namesIdentifier(column));
+  return set.find("clusters") ? undefined : greatest([...set.list("name"), ...keys], countKnown);
+}
+
 /** Lists the names in some sheets that other sheets do not have. */
 function listMissing(series: Series, others: Series): string[] {
-  const known = new Set(others.flatMap(({names}) => names.map(normalizeColumnHeading)));
-  return series.flatMap(({names}) => names.filter((name) => !known.has(normalizeColumnHeading(name))));
+  const known = indexNames(others);
+  const names = series.flatMap((candidate) => [...new Set(findKey(candidate, others)?.filled ?? candidate.names)]);
+  return names.filter((name) => !known.has(normalizeColumnHeading(name)));
 }
 
 /** Returns whether the sheets are named for places or environments, each of which can have a cluster of the same name. */
@@ -339,7 +359,7 @@ function listJoinedColumns({list: {set, kind}}: Candidate, main: Series): Column
 function joinClusters(table: RawImportedTable, other: Candidate, main: Series): RawImportedTable {
   const columns = listJoinedColumns(other, main).filter(({heading}) => !table.headings.includes(heading));
   const key = table.headings.indexOf(main[0]?.list.set.find("name")?.heading ?? "");
-  const positions = new Map(other.list.set.find("name")?.cells.map((name, row) => [normalizeColumnHeading(name), row]));
+  const positions = new Map(findKey(other, main)?.cells.map((name, row) => [normalizeColumnHeading(name), row]));
   return {
     ...table,
     headings: [...table.headings, ...columns.map(({heading}) => heading)],

@@ -31,6 +31,9 @@ export function readAnnotatedCell(written: string, field: string, list: Inventor
     return String(sum(cell.split("+"), Number));
   const [, labeled] = /^[a-z][a-z -]{0,30} \((\d+)[ -]nodes?\)$/i.exec(cell) ?? [];
   if (field.startsWith("machines") && (labeled || /^single[ -]node$/i.test(cell))) return labeled ?? "1";
+  // Chinese, Japanese and Korean put a counter word after a number.
+  const [, counted] = list === "classes" ? (/^(\d+) ?[台个個套대개]$/.exec(cell) ?? []) : [];
+  if (counted) return counted;
   if (cell.length > MAX_CELL_LENGTH || !/[a-z×]/i.test(cell) || QUALIFIER.test(cell)) return undefined;
   if (list === "milestones" || list === "quote") return undefined;
 

@@ -42,11 +42,14 @@ export function stackSheets(sheets: readonly SheetTable[]): RawImportedTable {
       cells: [...indexes.map((index) => row.cells[index] ?? ""), name]
     }));
   });
+  const collect = (key: "notes" | "omissions") =>
+    sheets.flatMap(({sheet, table}) => table[key]?.map((note) => `${sheet.name}: ${note}`) ?? []);
   return {
     ...(sheets[0] as SheetTable).table,
     headings: [...headings.values(), SHEET_HEADING],
     rows,
-    notes: sheets.flatMap(({sheet, table}) => table.notes.map((note) => `${sheet.name}: ${note}`))
+    notes: collect("notes"),
+    omissions: collect("omissions")
   };
 }
 

@@ -1,7 +1,7 @@
 // Detects the syntax of an imported list, and reads it into headings and rows.
 
 import {greatest} from "d3-array";
-import {MAX_TABLE_CELLS} from "../../lib/common/text/delimited.js";
+import {type DelimitedRow, MAX_TABLE_CELLS} from "../../lib/common/text/delimited.js";
 import {formatTruncatedList} from "../../lib/common/text/message-template.js";
 import {type ParsedTextTable, readTextTable} from "../../lib/common/text/tables.js";
 import {countFleetHeadings} from "../fleet/headings.js";
@@ -68,23 +68,32 @@ export function parseRawImportedTable(
   if (resources.length) return convertResources(resources, "kubectl tables");
 
   const readTable = (isHeader: (names: readonly string[]) => boolean) => {
-    const table = readTextTable(text, {isHeader, maxRows: MAX_IMPORTED_LIST_ROWS + 1});
+    const isPrompt = (names: readonly string[]) => TERMINAL_NOISE.test(names.join(" ").replaceAll("_", " "));
+    const table = readTextTable(text, {
+      isHeader: (names) => isHeader(names) && !isPrompt(names),
+      maxRows: MAX_IMPORTED_LIST_ROWS + 1
+    });
     if (table.problem) throw new Error(table.problem);
     if (table.isTruncated) throw new Error(TOO_MANY_ROWS);
     return table;
   };
   const table = readTable((names) => mapColumns(names).hasRequiredFields);
-  if (table.header || !table.rows.length) return convertTable(table);
+  const findFleet = () =>
+    list === "classes" ? findFleetHeader(readTable, (names) => Boolean(mapColumns(names).tool)) : undefined;
+  // A later table with plainer headings must not replace the first one.
+  const earlier = table.header && listRecordsAbove(table).length > 1 ? findFleet() : undefined;
+  if (earlier?.header && !listRecordsAbove(earlier).length) return convertTable(earlier, list);
+  if (table.header || !table.rows.length) return convertTable(table, list);
 
   const isClusterHeading = (heading: string) => mapColumns([heading]).columns[0]?.field === "clusters";
   const rearranged = list === "milestones" && rearrangeMilestones(table, readTable, isClusterHeading);
-  if (rearranged) return {...convertTable(table), ...rearranged};
+  if (rearranged) return {...convertTable(table, list), ...rearranged};
 
   const blocks = convertRecords(parseKeyValueRecords(text, MAX_IMPORTED_LIST_ROWS), "key-value list");
   if (blocks.rows.length * blocks.headings.length > table.rows.length / 2) return blocks;
 
-  const fleet = list === "classes" && findFleetHeader(readTable, (names) => Boolean(mapColumns(names).tool));
-  if (fleet) return convertTable(fleet);
+  const fleet = findFleet();
+  if (fleet) return convertTable(fleet, list);
 
   // A header has no numbers, and either has known headings or is wider than a title.
   const isHeading = (name: string) => !name || /^[\p{L}#%\p{Sc}]/u.test(name);
@@ -95,10 +104,15 @@ export function parseRawImportedTable(
   ];
   for (const test of tests) {
     const guess = readTable((names) => names.every(isHeading) && test(names));
-    if (guess.header) return convertTable(guess);
+    if (guess.header) return convertTable(guess, list);
   }
-  return {...convertTable(table), headings: table.rows[0]?.cells ?? []};
+  return {...convertTable(table, list), headings: table.rows[0]?.cells ?? []};
 }
+
+const listRecordsAbove = ({rows, header}: Pick<ParsedTextTable, "rows" | "header">): DelimitedRow[] =>
+  rows.filter(
+    ({number, cells}) => number < (header?.number ?? 0) && cells.filter(Boolean).length > 2 && cells.some(isNumericCell)
+  );
 
 const MAX_TITLE_ROWS = 30;
 
@@ -163,22 +177,44 @@ const TERMINAL_NOISE = /^(?:[$❯➜](?: +[a-z]|$)|PS [A-Z/].*>|\[?\w+@[\w.-]+[:
 /** Matches the advice that gcloud prints below a table. */
 const FOOTNOTE = /^(?:\*+ +- |To upgrade |WARNING: )/;
 
+/** Returns a line such as "=== prod ===" as one cell, although the columns of an aligned table divided it. */
+function joinBanner(cells: readonly string[]): readonly string[] {
+  const line = cells.filter(Boolean).join(" ");
+  return line.startsWith("==") && line.endsWith("==") ? [line.replaceAll("=", "").trim()] : cells;
+}
+
 /** Collects a table's data rows, without repeated headers, terminal prompts and tables that have other columns. */
-function convertTable({rows: allRows, header, bodyRows, separator, joinedLines}: ParsedTextTable): RawImportedTable {
+function convertTable(
+  {rows: allRows, header, bodyRows, separator, joinedLines}: ParsedTextTable,
+  list: InventoryFileKind
+): RawImportedTable {
   const headings = header?.cells ?? [];
   const headerKey = normalizeColumnHeading(headings.join(""));
   const rows: RawImportedTableRow[] = [];
   const notes = joinedLines ? [`joined wrapped lines with the rows above them (${joinedLines})`] : [];
+  const omissions: string[] = [];
   let section = 0;
   let isOtherTable = false;
 
-  for (const {place, cells} of bodyRows) {
+  // After a gap, a row of words that repeats some of the headings starts another table.
+  const startsTable = ({number, cells}: DelimitedRow, position: number) =>
+    list === "classes" &&
+    number > (bodyRows[position - 1]?.number ?? number) + 1 &&
+    !cells.some(isNumericCell) &&
+    cells.filter((cell) => cell && headings.includes(cell)).length > 1;
+
+  for (const [position, row] of bodyRows.entries()) {
+    const {place} = row;
+    const cells = joinBanner(row.cells);
     const line = cells.join(" ").trim();
     if (normalizeColumnHeading(line) === headerKey) {
       section++;
       isOtherTable = false;
-    } else if (/^name(?:space)? +[a-z]\D+$/i.test(line)) {
-      notes.push(`ignored the table that starts in ${place}, because it has different columns`);
+    } else if (/^name(?:space)? +[a-z]\D+$/i.test(line) || startsTable(row, position)) {
+      const note = `ignored the table that starts in ${place}, because it has different columns`;
+      notes.push(note);
+      // kubectl prints other kinds below NAME. A table with the list's own headings has clusters.
+      if (separator !== " " && startsTable(row, position)) omissions.push(note);
       isOtherTable = true;
     } else if (separator === " " && FOOTNOTE.test(line)) notes.push(`skipped ${place} because it is a footnote`);
     else if (TERMINAL_NOISE.test(line)) notes.push(`skipped ${place} because it is a prompt or log message`);
@@ -186,11 +222,21 @@ function convertTable({rows: allRows, header, bodyRows, separator, joinedLines}:
   }
 
   const above = allRows.filter(({number}) => number < (header?.number ?? 0));
-  const records = above.filter(({cells}) => cells.filter(Boolean).length > 2 && cells.some(isNumericCell));
+  const records = listRecordsAbove({rows: allRows, header});
   if (records.length)
     notes.push(`skipped ${formatTruncatedList(records.map(({number}) => `row ${number}`))} above the header`);
 
   const title = above.flatMap(({cells}) => cells).join(" ");
-  const cellsAbove = allRows.find(({number}) => number + 1 === header?.number)?.cells;
-  return {syntax: syntaxBySeparator[separator] ?? "spreadsheet", headings, rows, separator, title, cellsAbove, notes};
+  const rowAbove = allRows.find(({number}) => number + 1 === header?.number);
+  const cellsAbove = rowAbove && joinBanner(rowAbove.cells);
+  return {
+    syntax: syntaxBySeparator[separator] ?? "spreadsheet",
+    headings,
+    rows,
+    separator,
+    title,
+    cellsAbove,
+    notes,
+    omissions
+  };
 }

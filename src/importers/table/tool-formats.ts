@@ -50,6 +50,11 @@ export const toolOutputFormatsByFileKind: Readonly<Record<InventoryFileKind, rea
       commandWithCounts: CAPI_LIST_CLUSTERS_COMMAND
     },
     {
+      name: "kubectl get nodes",
+      signatures: [["NAME", "STATUS", "ROLES", "AGE", "VERSION"]],
+      columns: {NAME: "node", ROLES: "nodeRole"}
+    },
+    {
       name: "gcloud container clusters list",
       signatures: [["MASTER_VERSION", "NUM_NODES"], ["currentNodeCount"]],
       columns: {NUM_NODES: "workers", currentNodeCount: "workers"},

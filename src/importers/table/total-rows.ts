@@ -135,7 +135,7 @@ export function removeTotalRows(rows: readonly Row[], columns: TotalRowColumns):
           isLast,
           previous
         })
-      : (!name || (isLast && WHOLE_LIST.test(name))) &&
+      : (!name || (isLast && (WHOLE_LIST.test(name) || isSurelySum(entry, above)))) &&
         (isLast || entry.filledCells < (previous?.filledCells ?? 0)) &&
         isSum();
     if (isTotal) {
@@ -233,6 +233,10 @@ function sumRowsBelow(entries: readonly Entry[], none: Sums): Map<Entry, Sums[]>
   }
   return below;
 }
+
+/** Several counts of a row do not equal the sums of four or more rows by chance. */
+const isSurelySum = (entry: Entry, above: Sums): boolean =>
+  above.rows > 3 && entry.counts.filter((count) => count > 0).length > 1 && equalsInAllColumns(entry, above);
 
 const isClose = (count: number, total = 0) => Math.abs(count - total) < 0.5;
 

@@ -7,27 +7,38 @@ import {throwInvalidValue} from "./parse.js";
 interface LegacyEncoding {
   readonly name: string;
   readonly script: string;
-  /** Matches the bytes of the encoding's common characters, one byte to a character. */
-  readonly common: RegExp;
+  /** The accented letters of each language, or a pattern for the bytes of another script's common characters. */
+  readonly common: readonly string[] | RegExp;
 }
 
-/** An accented letter has a plain one beside it. A symbol such as € stands alone. */
-const WESTERN =
-  /(?<=[A-Za-z])[\xc0-\xff\x92]{1,2}(?![\x80-\xff])|(?<![\x80-\xff])(?:[\xc0-\xff](?![\x80-\xff])|[\x80-\xbf](?![A-Za-z\x80-\xff]))/g;
-const CENTRAL =
-  /(?<=[A-Za-z])[\x80-\xff]{1,3}(?![\x80-\xff])|(?<![\x80-\xff])[\x8a\x8c\x8e\xa3\xaf\xc0-\xff]{1,2}(?=[A-Za-z])/g;
+const WESTERN = "àáâãäåæçèéêëìíîïñòóôõöøùúûüßœ";
 
-/** The code pages in which Excel saves CSV. Of two that fit equally well, the earlier one applies. */
+/** The code pages in which spreadsheets save CSV. Of two that fit equally well, the earlier one applies. */
 export const legacyEncodings: Readonly<Record<string, LegacyEncoding>> = {
-  "windows-1252": {name: "Windows-1252", script: "Western European", common: WESTERN},
-  "windows-1250": {name: "Windows-1250", script: "Central European", common: CENTRAL},
-  "windows-1254": {name: "Windows-1254", script: "Turkish", common: WESTERN},
+  "windows-1252": {name: "Windows-1252", script: "Western European", common: [WESTERN, "áéíóúýþðæö"]},
+  "iso-8859-15": {name: "ISO 8859-15", script: "Western European", common: [WESTERN]},
+  "windows-1250": {
+    name: "Windows-1250",
+    script: "Central European",
+    common: ["ąćęłńóśźż", "áäčďéěíĺľňóôŕřšťúůýž", "áéíóöőúüű", "ăâîşţ", "čćđšž"]
+  },
+  "windows-1254": {name: "Windows-1254", script: "Turkish", common: ["âçğıi̇öşü"]},
   "euc-kr": {name: "EUC-KR", script: "Korean", common: /[\xb0-\xc8][\xa1-\xfe]/g},
   "windows-1251": {name: "Windows-1251", script: "Cyrillic", common: /[\xc0-\xdf]?[\xb8\xe0-\xff]{2,}/g},
   gbk: {name: "GBK", script: "Simplified Chinese", common: /[\xa1-\xa3\xb0-\xd7][\xa1-\xfe]/g},
   shift_jis: {name: "Shift JIS", script: "Japanese", common: /[\x81-\x83\x88-\x98][\x40-\xfc]/g},
   big5: {name: "Big5", script: "Traditional Chinese", common: /[\xa1\xa4-\xc6][\x40-\x7e\xa1-\xfe]/g}
 };
+
+/** Matches what Latin text does not have: four accented letters in a row, or a symbol within a word. */
+const GARBLED = /[^\0-\x7f]{4,}|(?<=\p{L})[^\p{L}\0-\x7f’–—\xa0°](?=\p{L})|[\x80-\x9f]/gu;
+
+/** Counts the characters of a text that are out of place in a language. */
+function countForeign(text: string, letters: string): number {
+  const rest = text.replace(GARBLED, "");
+  const accented = rest.toLowerCase().match(/(?![a-zªº])\p{L}/gu) ?? [];
+  return text.length - rest.length + sum(accented, (letter) => Number(!letters.includes(letter)));
+}
 
 const SAMPLED_BYTES = 100_000;
 
@@ -54,7 +65,10 @@ export function guessEncoding(bytes: Uint8Array, countKnown: (text: string) => n
   const raw = Array.from(start, (byte) => String.fromCharCode(byte)).join("");
   const scores = Object.entries(legacyEncodings).map(([id, {common}]) => {
     const text = decodeLegacyText(start, id);
-    const unusual = sum(raw.replace(common, ""), (byte) => Number(byte > "\x7f"));
+    const unusual =
+      common instanceof RegExp
+        ? sum(raw.replace(common, ""), (byte) => Number(byte > "\x7f"))
+        : Math.min(...common.map((letters) => countForeign(text, letters)));
     return {id, known: countKnown(text), faults: unusual + text.split("\ufffd").length};
   });
   return greatest(scores, (a, b) => a.known - b.known || b.faults - a.faults)?.id ?? "windows-1252";

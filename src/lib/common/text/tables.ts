@@ -83,7 +83,9 @@ export function readTextTable(
     .slice(separatorLine.length)
     .replace(/^\ufeff/, "")
     .replace(COPY_ARTIFACTS, "")
-    .replace(/[│┃║]/g, "|");
+    .replace(/[│┃║]/g, "|")
+    // Jira and Confluence double the bars of a header.
+    .replace(/^\|\|[^|\n].*\|\|[ \r]*$/m, (header) => header.replaceAll("||", "|"));
   const {text: table, joinedLines} = joinWrappedRows(plainText);
 
   // Detect the separator from the header if possible, because the first line may be a title that has none.

@@ -14,9 +14,10 @@ export const isWebPage = (text: string): boolean => /^\s*<(?:!doctype html|html|
 export const isManifest = (text: string): boolean =>
   !isWebPage(text) && /^[ \t\ufeff{]*"?apiVersion"?:/m.test(text) && /"?\bkind"?:/.test(text);
 
-/** Returns whether a text has the header of a space-aligned table, as a tool's report does. No scenario has such a line. */
-export const hasAlignedTable = (text: string): boolean =>
-  !/^[{<]/m.test(text) && /^\w(?:[\w-]| (?! ))*(?: {2,}\w(?:[\w-]| (?! ))*){3,} *$/m.test(text.slice(0, 10_000));
+/** Returns whether a text has a table among other lines, as a report or an email does. No scenario has such a line. */
+export const hasTable = (text: string): boolean =>
+  !/^[{<]/m.test(text) &&
+  text.split("\n", 100).some((line) => /^\p{L}[^:]*$/u.test(line) && line.split(/\t| {2,}/).length > 3);
 
 /** Returns whether a scenario is YAML. JSON can also follow lines such as "headroom: a warning", or a tool's label. */
 export function isYaml(text: string): boolean {
