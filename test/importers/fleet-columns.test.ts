@@ -175,6 +175,32 @@ describe("the region", () => {
   });
 });
 
+describe("a status", () => {
+  const list = lines("Cluster,Status,Nodes|a,Live,4|b,Planned,9|c,Retired,5|d,Degraded,3|Total,,21");
+
+  test("that may not be in service is a question", async () => {
+    const answers = listAnswers((await importFleet(list)).said);
+    expect(answers.map(({totals}) => totals)).toEqual(["2 clusters and 7 machines", "3 clusters and 16 machines"]);
+    for (const {flag, totals} of answers) {
+      const {said} = await importFleet(list, ...flag);
+      expect([said.includes(`total: ${totals}`), said.includes("total row gives")], said).toEqual([true, false]);
+    }
+  });
+
+  test("keeps the released result of --classes, with a warning", async () => {
+    const {scenario, said} = await importList("classes", list);
+    expect([scenario?.machines, said]).toEqual([16, expect.stringContaining('--cells "Status=live+degraded"')]);
+  });
+
+  test.each([
+    ["Cluster,Upgrade status,Nodes|a,Done,4|b,Planned,9", 13],
+    ["Cluster,Lifecycle,Nodes|a,Production,4|b,Non-production,9", 13],
+    ["Cluster,Nodes,Deleted at|a,4,|b,9,2025-03-01|c,5,2099-01-01", 9]
+  ])("in %j needs no answer", async (text, machines) => {
+    expect((await importFleet(lines(text))).fleet?.machines).toBe(machines);
+  });
+});
+
 describe("managed clusters", () => {
   test.each([
     [finding("managed.csv"), "aws", 25],

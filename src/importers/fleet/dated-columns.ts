@@ -37,9 +37,18 @@ export function resolveDates(columns: readonly Column[], mappings: readonly Colu
       ? identify(main[0] as Column)
       : [isBare(column) ? "" : column.measure, column.per, column.qualifier].join();
 
+  // The words beside a date can be unknown, as in "Workers previstos 2027". Today's is then the only undated count.
+  const findFamily = (column: Column): string => {
+    const undated = counts.filter(
+      (other) => isForToday(other) && other.measure === column.measure && other.per === column.per
+    );
+    const [only, rival] = column.measure && column.date && !isForToday(column) ? undated : [];
+    return identify(only && !rival ? only : column);
+  };
+
   const todays = new Map<Column, Column>();
   const tied: Column[] = [];
-  for (const [, family] of groups(counts, identify)) {
+  for (const [, family] of groups(counts, findFamily)) {
     if (family.length < 2 || family.every((column) => isForToday(column) && !column.date)) continue;
     const chosen = family.find((column) => ![IGNORE_COLUMN, "target"].includes(getMapping(column).field));
     const free = family.filter((column) => !getMapping(column).isExplicit);

@@ -3,6 +3,7 @@
 import {range} from "d3-array";
 import {memoize} from "../../lib/common/engine/memoize.js";
 import {findCurrencyMentions} from "../quotes/quote-currency.js";
+import {isTotalLabel} from "../table/total-labels.js";
 
 /** What a number counts. An `amount`, such as "Qty", counts whatever its row stands for. */
 export type Measure = "controlPlane" | "workers" | "otherRole" | "machines" | "clusters" | "sites" | "amount";
@@ -64,7 +65,7 @@ const DATE = anyOf(
 /** The first match applies, so "master nodes" are not all nodes. */
 const wordsByMeasure: Readonly<Record<Measure, RegExp>> = {
   controlPlane: anyOf(
-    "masters? masterknoten (?:head|manager|management|mgmt)(?=_nodes?) control_planes? ctrl_planes? control controllers? ctrl cps? maitres? maestros? mestres? masterow steuer\\S+ plano_de_control\\S* plan_de_controle マスター? コントロールプレーン 主 控制 管理 마스터 мастер\\S*"
+    "master(?:e?s|knoten)? (?:head|manager|management|mgmt)(?=_nodes?) control_planes? ctrl_planes? control controllers? ctrl cps? maitres? maestros? mestres? masterow steuer\\S+ plano_de_control\\S* plan_de_controle マスター? コントロールプレーン 主 控制 管理 마스터 мастер\\S*"
   ),
   workers: anyOf(
     "workers? ^w(?=_desired) workerknoten agents? computes? data_plane trabajadores trabajo travail\\S* trabalh\\S+ arbeit\\S+ workerow robocz\\S+ ワーカー? 工作 워커 воркер\\S* рабоч\\S+"
@@ -219,7 +220,7 @@ export function readHeading(text: string): Heading {
       ? "cluster"
       : (Object.keys(wordsBySubject) as Subject[]).find((subject) => wordsBySubject[subject].test(all)),
     per: size ? undefined : unit || (EACH.test(words) ? "cluster" : undefined),
-    isTotal: anyOf(`${TOTAL} all_clusters`).test(words),
+    isTotal: anyOf(`${TOTAL} all_clusters`).test(words) || isTotalLabel(words),
     qualifier: (isPoolSum ? "" : words)
       .replace(DATE, "")
       .replace(/\bvms? (?=nodes|workers)/, "virtual ")
@@ -253,7 +254,11 @@ function findMeasure(words: string): Measure | undefined {
     .replace(/(?<=node|worker|machine|vm|instance) size/, " type");
   const other = [...rest.matchAll(OTHER_QUANTITY)].at(-1);
   const tail = other ? rest.slice(other.index) : "";
-  if (other && !anyOf("nodes workers machines servers vms clusters (?:node|worker|cluster)_count").test(tail))
+  if (
+    other &&
+    !anyOf("nodes workers machines servers vms clusters (?:node|worker|cluster)_count").test(tail) &&
+    !(wordsByMeasure.workers.test(tail) && !tail.includes("worker"))
+  )
     return undefined;
 
   if (first === "controlPlane" && measures.includes("workers")) return "machines";

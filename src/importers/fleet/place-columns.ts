@@ -120,7 +120,15 @@ function listRegionCandidates(set: ColumnSet, options: InventoryImportOptions): 
         (!has("city") && (isGrouped || (hasName && !namesIdentifier(column) && !has("country"))))
       );
 
-    const isUnnamed = !subject || subject === "state" || (isGrouped && subject === "cluster");
+    if (
+      subject === "state" &&
+      repeats &&
+      filled.every((cell) => cell.length < 4 && cell === cell.toUpperCase() && !isStatusCell(cell))
+    )
+      return true;
+
+    const isUnnamed =
+      !subject || column.words.endsWith(" region") || subject === "state" || (isGrouped && subject === "cluster");
     return (
       isUnnamed && (repeats || isGrouped || hasName) && (holdsPlaces(column, options) || holdsStates(column, options))
     );

@@ -41,7 +41,7 @@ export interface FleetTable extends ParsedInventoryTable {
 
 const DEFAULT_MACHINES = 20;
 const DASH = /^[-–—]$/;
-const NO_CONTROL_PLANE = /^(?:n\/?a|none|(?:\w+[ -])?(?<!self.)(?:managed|hosted)\b.*|[aeg]k[se])$/i;
+const NO_CONTROL_PLANE = /^(?:n\/?a(?: \(.*)?|none|(?:\w+[ -])?(?<!self.)(?:managed|hosted)\b.*|[aeg]k[se])$/i;
 
 /**
  * Reads the rows of a mapped list.

@@ -34,7 +34,7 @@ export function filterFleetRows(
 ): {rows: readonly Row[]; notes: string[]} {
   let rows = all;
   const notes: string[] = [];
-  for (const filter of [dropInactive, keepOneDate, dropRepeatedClusters, noteDoubtfulRows]) {
+  for (const filter of [dropInactive, dropUnbuilt, keepOneDate, dropRepeatedClusters, noteDoubtfulRows]) {
     const filtered = filter(rows, set, rules, today);
     rows = filtered.rows;
     notes.push(...filtered.notes.map(({id, params}) => formatInventoryImportMessage(tables, `clusters/${id}`, params)));
@@ -71,7 +71,7 @@ function dropInactive(all: readonly Row[], set: ColumnSet, rules: Rules, today: 
       if (words === "template" && getRowKind(set) === "node") return cell.toLowerCase() === "true";
       if (marksRoles) return MANAGEMENT.test(cell);
       if (FLAG_HEADING.test(words)) return NO.test(cell);
-      const status = isStatus || column.subject === "state" ? toStatus(cell) : "";
+      const status = isStatus || column.subject === "state" || column.subject === "status" ? toStatus(cell) : "";
       return RETIRED.test(status) || (PLANNED.test(status) && lacksSize(row));
     };
     const inactive = rows.filter(isInactive);
@@ -82,6 +82,16 @@ function dropInactive(all: readonly Row[], set: ColumnSet, rules: Rules, today: 
       : [];
   });
   return {rows, notes};
+}
+
+/** Drops the rows that have a count for a later date, but none for today. */
+function dropUnbuilt(rows: readonly Row[], set: ColumnSet): Filtered {
+  const used = set.list("clusters", "machines", "workers").map(({index}) => index);
+  const later = set.all.filter(({alternativeTo = -1}) => used.includes(alternativeTo));
+  const isUnbuilt = ({cells}: Row) =>
+    used.every((index) => !cells[index]) && later.some(({index}) => Number(cells[index]) > 0);
+  const names = listQuotedRowNames(rows.filter(isUnbuilt));
+  return {rows: rows.filter((row) => !isUnbuilt(row)), notes: names.length ? [{id: "unbuilt", params: {names}}] : []};
 }
 
 /** Keeps one date of a report that repeats the fleet: the last month of a history, or the first year of a plan. */

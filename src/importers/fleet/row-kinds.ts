@@ -133,11 +133,11 @@ function checkControlPlanes(named: Column | undefined, set: ColumnSet, roles: Co
       (row) => cells[row]
     ).values()
   ];
-  if (!listSizes(named).every((size) => size > 5)) return named;
+  if (!listSizes(named).some((size) => size > 5)) return named;
 
   const fits = (column: Column) =>
     column.repeats &&
-    !column.subject &&
+    (!column.subject || column.words.includes("cluster")) &&
     listSizes(column).length >= countValues(column) - 1 &&
     listSizes(column).every((size) => [1, 3, 5].includes(size));
   return (rows.length ? set.listTexts().find(fits) : undefined) ?? named;

@@ -4,7 +4,7 @@ import {transpose} from "d3-array";
 import {isNumericCell} from "../table/cell-numbers.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables} from "../table/messages.js";
 import type {RawImportedTable, RawImportedTableRow as Row} from "../table/raw-table.js";
-import {isTotalLabel} from "../table/total-rows.js";
+import {isTotalLabel} from "../table/total-labels.js";
 import type {Column} from "./columns.js";
 import {isPlainCount, readHeading} from "./headings.js";
 
@@ -33,10 +33,17 @@ export function flattenSheet(source: RawImportedTable, tables: InventoryImportLo
     plain.push({...row, cells});
   }
   const remarks = new Set(source.separator ? findRemarks(plain, source.headings.length) : []);
-  const places = Array.from(remarks, ({place}) => place);
-  const notes = places.length ? [formatInventoryImportMessage(tables, "clusters/remarks", {places})] : [];
+  const struck = new Set(plain.filter(({cells}) => cells.find(Boolean)?.startsWith("~~")));
+  const notes = Object.entries({remarks, struck}).flatMap(([id, rows]) => {
+    const places = Array.from(rows, ({place}) => place);
+    return places.length
+      ? formatInventoryImportMessage(tables, `clusters/${id as "remarks" | "struck"}`, {places})
+      : [];
+  });
 
-  const table = splitRoles(liftSections(turnUpright({...headed, rows: plain.filter((row) => !remarks.has(row))})));
+  const table = splitRoles(
+    liftSections(turnUpright({...headed, rows: plain.filter((row) => !remarks.has(row) && !struck.has(row))}))
+  );
   return {...table, notes: [...source.notes, ...notes]};
 }
 

@@ -21,11 +21,11 @@ export const ALL = "all";
 /** A column with more values holds remarks. */
 const MAX_STATUSES = 10;
 
-/** Returns a status without its number or icon: "5 - Live" gives "live". It can be written in a rule. */
+/** Returns a status without its number, icon or remark: "5 - Live" gives "live". It can be written in a rule. */
 export const toStatus = (cell: string): string =>
   cell
     .toLowerCase()
-    .replace(/^\(.\)|[^\p{L}\p{M}\d']+|^\d+\b(?=.*\p{L})/gu, " ")
+    .replace(/^\(.\)| \(.*\)$|[^\p{L}\p{M}\d']+|^\d+\b(?=.*\p{L})/gu, " ")
     .trim();
 
 export const isInService = (cell: string): boolean => IN_SERVICE.test(toStatus(cell)) || isEnvironment(cell);
@@ -46,7 +46,9 @@ export function holdsStatus(column: Column, set: ColumnSet): boolean {
   const hasLive = values.some(
     (value) => toStatus(value).length > 3 && IN_SERVICE.test(toStatus(value)) && !isEnvironment(value)
   );
-  if (column.subject === "status") return values.length > 0;
+  // "Upgrade status" is about something else. The words beside a status in another script are unknown.
+  const isOwn = !column.qualifier.includes(" ") || [...column.qualifier].some((letter) => letter > "z");
+  if (column.subject === "status") return isOwn ? values.length > 0 : hasLive;
   // "State" and "Stage" have other meanings too.
   return hasLive && (column.subject === "state" || (column.subject === "environment" && !values.some(isEnvironment)));
 }
@@ -67,8 +69,8 @@ export function findStatusDoubt(set: ColumnSet): StatusDoubt | undefined {
 
   for (const column of set.all.filter((each) => holdsStatus(each, set))) {
     const cells = column.cells
-      .map(toStatus)
-      .filter((cell, row) => !PLACEHOLDER.test(cell) && !RETIRED.test(cell) && !isUnbuilt(cell, row));
+      .map((cell) => (PLACEHOLDER.test(cell) ? "" : toStatus(cell)))
+      .filter((cell, row) => cell && !RETIRED.test(cell) && !isUnbuilt(cell, row));
     const statuses = groupSort(
       cells,
       ({length}) => -length,

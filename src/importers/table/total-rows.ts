@@ -5,22 +5,8 @@ import {parseLocalizedNumber} from "../../lib/common/text/numbers.js";
 import type {ColumnToFieldMapping} from "./column-mapping.js";
 import {IGNORE_COLUMN, type InventoryFileKind, inventoryFieldsByFileKind} from "./fields.js";
 import type {RawImportedTable, RawImportedTableRow as Row} from "./raw-table.js";
+import {type Label, readLabel} from "./total-labels.js";
 
-/** The names of total rows in various languages. Spreadsheets generate most of these names themselves. */
-const totalRowNames = new Set(
-  [
-    "total,totals,grand total,subtotal,sub-total,sub total,subtotals,sum,total clusters,σ",
-    "summe,gesamt,gesamtsumme,zwischensumme,insgesamt,ergebnis,gesamtergebnis,teilergebnis",
-    "total général,sous-total,somme,total general,total geral,suma,soma,totale,totale complessivo,subtotale,somma",
-    "totaal,eindtotaal,subtotaal,totalt,i alt,summa,totalsumma,delsumma,yhteensä",
-    "razem,ogółem,suma końcowa,celkem,összesen,végösszeg,toplam,genel toplam,итого,всего,итог,общий итог,разом",
-    "总计,汇总,集計,요약,合计,小计,總計,合計,小計,総計,합계,총합계,총계,소계"
-  ].flatMap((names) => names.split(","))
-);
-const TOTAL_WORD = [...totalRowNames].sort((a, b) => b.length - a.length).join("|");
-const LEADING_LABEL = new RegExp(`^(?:${TOTAL_WORD})[ :(][ :(–-]*(?:(?:for|of) )?(.+)$`);
-const TRAILING_LABEL = new RegExp(`^(.+?)[ :(–-]*[ :(](?:${TOTAL_WORD})$`);
-const MAX_LABEL_LENGTH = 100;
 /** Matches what a total has in the name column if its label is elsewhere: nothing, a dash or a count. */
 const NO_NAME = /^(?:[-–—]*|\(?all\)?|\d+ (?:clusters?|hosts?))$/i;
 /** Matches a name for the whole list, which is a total only if it adds up the other rows. */
@@ -38,15 +24,6 @@ interface TotalRowColumns {
 interface DataRows {
   readonly dataRows: readonly Row[];
   readonly notes: readonly string[];
-}
-
-interface Label {
-  readonly column: number;
-  readonly text: string;
-  /** The rest of the label in lowercase, such as "east" for "East Total". */
-  readonly subject: string;
-  /** Whether the label could be a proper name, such as "Total Energies". */
-  readonly mayBeName: boolean;
 }
 
 interface Entry {
@@ -169,7 +146,9 @@ function isLabeledTotal({name, counts}: Entry, label: Label, columns: TotalRowCo
     return isClear && previous?.label?.text !== label.text && summedRows > (isOwnName ? 1 : 0);
   }
   if (label.subject)
-    return summedRows > 0 ? namesGroup || (hasPeers && isSum) || !label.mayBeName : namesGroup && hasPeers;
+    return summedRows > 0
+      ? namesGroup || (hasPeers && isSum) || !label.mayBeName
+      : namesGroup && (hasPeers || (isLast && !label.mayBeName));
 
   // A lowercase "total" is a valid name for a cluster or a host.
   if (/^[a-z]+$/.test(name)) return hasPeers ? summedRows > 0 : summedRows > 1 && (isLast || !previous);
@@ -188,19 +167,6 @@ function readEntry({cells}: Row, columns: TotalRowColumns): Entry {
     filledCells: cells.filter(Boolean).length
   };
 }
-
-function readLabel(text: string, column: number): Label | undefined {
-  if (text.length > MAX_LABEL_LENGTH) return undefined;
-  const words = text.toLowerCase().replace(/^[*(]+|[\s:*)]+$/g, "");
-  if (totalRowNames.has(words)) return {column, text, subject: "", mayBeName: false};
-
-  const subject = (LEADING_LABEL.exec(words) ?? TRAILING_LABEL.exec(words))?.[1];
-  if (!subject) return undefined;
-  const isPhrase = /[:(]|\b(?:sub-?total|for|of|all|fleet|nodes|machines|hosts)\b/.test(words);
-  return {column, text, subject, mayBeName: words.endsWith(subject) && !isPhrase};
-}
-
-export const isTotalLabel = (text: string): boolean => readLabel(text, 0) !== undefined;
 
 /** Parses a number, and ignores its unit. Returns NaN if there is none. */
 function parseCount(cell = ""): number {
@@ -234,9 +200,9 @@ function sumRowsBelow(entries: readonly Entry[], none: Sums): Map<Entry, Sums[]>
   return below;
 }
 
-/** Several counts of a row do not equal the sums of four or more rows by chance. */
+/** Several counts of a row do not equal the sums of three or more rows by chance. */
 const isSurelySum = (entry: Entry, above: Sums): boolean =>
-  above.rows > 3 && entry.counts.filter((count) => count > 0).length > 1 && equalsInAllColumns(entry, above);
+  above.rows > 2 && entry.counts.filter((count) => count > 0).length > 1 && equalsInAllColumns(entry, above);
 
 const isClose = (count: number, total = 0) => Math.abs(count - total) < 0.5;
 

@@ -15,8 +15,9 @@ const WESTERN = "àáâãäåæçèéêëìíîïñòóôõöøùúûüßœ";
 
 /** The code pages in which spreadsheets save CSV. Of two that fit equally well, the earlier one applies. */
 export const legacyEncodings: Readonly<Record<string, LegacyEncoding>> = {
-  "windows-1252": {name: "Windows-1252", script: "Western European", common: [WESTERN, "áéíóúýþðæö"]},
+  "windows-1252": {name: "Windows-1252", script: "Western European", common: [WESTERN, "áéíóúþðæö"]},
   "iso-8859-15": {name: "ISO 8859-15", script: "Western European", common: [WESTERN]},
+  macintosh: {name: "Mac OS Roman", script: "Western European", common: [WESTERN]},
   "windows-1250": {
     name: "Windows-1250",
     script: "Central European",
@@ -30,8 +31,9 @@ export const legacyEncodings: Readonly<Record<string, LegacyEncoding>> = {
   big5: {name: "Big5", script: "Traditional Chinese", common: /[\xa1\xa4-\xc6][\x40-\x7e\xa1-\xfe]/g}
 };
 
-/** Matches what Latin text does not have: four accented letters in a row, or a symbol within a word. */
-const GARBLED = /[^\0-\x7f]{4,}|(?<=\p{L})[^\p{L}\0-\x7f’–—\xa0°](?=\p{L})|[\x80-\x9f]/gu;
+/** Matches what Latin text does not have: four accented letters in a row, or a symbol in a word. */
+const GARBLED =
+  /[^\0-\x7f]{4,}|(?<=\p{L})[^\p{L}\0-\x7f’–—\xa0°](?=\p{L})|[^\p{L}\0-\x7f’–—\xa0°«„“‘¿¡](?=[a-z]{3})|[\x80-\x9f]/gu;
 
 /** Counts the characters of a text that are out of place in a language. */
 function countForeign(text: string, letters: string): number {

@@ -12,6 +12,7 @@ import {describeSheets, findSheet} from "./sheets.js";
 import {normalizeColumnName, type TableParseOptions} from "./tables.js";
 import {appendCurrencyToNumericCells, listCurrencyByCellStyle} from "./workbook-currencies.js";
 import {findSheetLink, joinSheets} from "./workbook-join.js";
+import {listStruckStyles} from "./workbook-styles.js";
 
 /**
  * Converts an Excel workbook to CSV. Its text is that of the chosen sheet, the sheet that has the required columns, or
@@ -94,18 +95,19 @@ export async function convertWorkbookToCsv(bytes: Uint8Array, spec: TableParseOp
 /** Returns the path of a sheet of which only the first rows were loaded. */
 const findTruncatedPath = ({data}: Sheet): string | undefined => String(data.at(-1)?.[0]).split(TRUNCATION_MARKER)[1];
 
-/** Returns the cells of a sheet as text, with a note on each hidden row. */
+/** Returns the cells of a sheet as text, with a note on each hidden or struck-out row. */
 function formatSheet(sheet: Sheet, spec: TableParseOptions, epoch: number): {rows: string[][]; notes: string[]} {
   const header = spec.findDateColumn && findHeader(sheet, spec);
   const dateColumn = spec.findDateColumn && (header ? spec.findDateColumn(header) : 0);
   const rows = sheet.data.map((cells) =>
     cells.map((cell, index) =>
-      cell === HIDDEN_ROW_MARKER ? "" : formatSheetCell(index === dateColumn ? convertSerialDate(cell, epoch) : cell)
+      ROW_MARKERS.has(cell) ? "" : formatSheetCell(index === dateColumn ? convertSerialDate(cell, epoch) : cell)
     )
   );
-  const notes = rows.flatMap((cells, index) =>
-    sheet.data[index]?.includes(HIDDEN_ROW_MARKER) && cells.some(Boolean) ? `included hidden row ${index + 1}` : []
-  );
+  const notes = rows.flatMap((cells, index) => {
+    const kind = sheet.data[index]?.map((cell) => ROW_MARKERS.get(cell)).find(Boolean);
+    return kind && cells.some(Boolean) ? `included ${kind} row ${index + 1}` : [];
+  });
   return {rows, notes: [...truncateErrorMessageList(notes)]};
 }
 
@@ -193,10 +195,12 @@ function rejectOversize(bytes: number, maxBytes?: number): void {
  * Reads the cells of all sheets. The files are rezipped uncompressed, so that the XLSX library starts no Web Worker.
  */
 async function readAllSheets(files: WorkbookFiles, {keepsDollarSigns}: TableParseOptions): Promise<Sheet[]> {
-  const currencies = listCurrencyByCellStyle(strFromU8(files["xl/styles.xml"] ?? new Uint8Array()), keepsDollarSigns);
+  const styles = strFromU8(files["xl/styles.xml"] ?? new Uint8Array());
+  const currencies = listCurrencyByCellStyle(styles, keepsDollarSigns);
+  const struckStyles = listStruckStyles(styles);
   const preprocess = (name: string, file: Uint8Array) =>
     isSheet(name)
-      ? strToU8(appendCurrencyToNumericCells(normalizeSheetXml(file), currencies))
+      ? strToU8(appendCurrencyToNumericCells(normalizeSheetXml(file, struckStyles), currencies))
       : name === WORKBOOK_XML_PATH
         ? moveHiddenSheetsLast(file)
         : file;
@@ -231,33 +235,38 @@ const isSheet = (name: string) => /\/worksheets\/[^/]+\.xml$/.test(name);
 const UNCALCULATED_FORMULA_TEXT = "uncalculated formula: open and save the file in Excel";
 /** The text that is appended to each hidden row as an extra cell, so that the row can be recognized after parsing. */
 const HIDDEN_ROW_MARKER = "\ue000hidden";
+const STRUCK_ROW_MARKER = "\ue000struck";
+const ROW_MARKERS = new Map<unknown, string>([
+  [HIDDEN_ROW_MARKER, "hidden"],
+  [STRUCK_ROW_MARKER, "struck-out"]
+]);
 
 /**
  * Rewrites a sheet's XML so that the XLSX library loses no information. It adds the cell references that some programs
- * omit, and marks hidden rows. It also converts errors such as #REF! and uncalculated formulas to text, because they
+ * omit, and marks the rows that are hidden or start with a struck-out cell. It also converts errors such as #REF! and uncalculated formulas to text, because they
  * would otherwise be read as empty cells.
  *
  * @throws Error if a stray cell makes the sheet too large to hold in memory
  */
-function normalizeSheetXml(file: Uint8Array): string {
+function normalizeSheetXml(file: Uint8Array, struckStyles: ReadonlySet<number>): string {
   let row = 0;
   let column = 0;
   let rows = 0;
   let columns = 0;
-  let isHidden = false;
+  let marker = "";
 
   const rewriteTag = (tag: string, closingSlash: string, prefix: string, name: string, attributes: string) => {
     const formatCellTag = (index: number, rest: string) =>
       `<${prefix}c r="${formatColumnLetters(index)}${row}"${rest}>`;
-    if (closingSlash && isHidden && name === "row" && rows === row)
-      return `${formatCellTag(column + 1, ' t="str"')}<${prefix}v>${HIDDEN_ROW_MARKER}</${prefix}v></${prefix}c>${tag}`;
+    if (closingSlash && marker && name === "row" && rows === row)
+      return `${formatCellTag(column + 1, ' t="str"')}<${prefix}v>${marker}</${prefix}v></${prefix}c>${tag}`;
     if (closingSlash) return tag;
 
     const [, letters = "", number] = /\sr="([A-Z]*)(\d+)"/.exec(attributes) ?? [];
     if (name === "row") {
       row = Number(number ?? row + 1);
       column = 0;
-      isHidden = /\shidden="(?:1|true)"/.test(attributes);
+      marker = /\shidden="(?:1|true)"/.test(attributes) ? HIDDEN_ROW_MARKER : "";
       return tag;
     }
 
@@ -265,6 +274,8 @@ function normalizeSheetXml(file: Uint8Array): string {
     column = parseColumnLetters(letters) || column + 1;
     const isEmptyCell = attributes.endsWith("/");
     if (!isEmptyCell) {
+      const isFirst = rows < row && struckStyles.size > 0;
+      if (isFirst && struckStyles.has(Number(/\ss="(\d+)"/.exec(attributes)?.[1]))) marker ||= STRUCK_ROW_MARKER;
       rows = Math.max(rows, row);
       columns = Math.max(columns, column);
     }

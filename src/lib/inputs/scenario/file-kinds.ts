@@ -16,8 +16,8 @@ export const isManifest = (text: string): boolean =>
 
 /** Returns whether a text has a table among other lines, as a report or an email does. No scenario has such a line. */
 export const hasTable = (text: string): boolean =>
-  !/^[{<]/m.test(text) &&
-  text.split("\n", 100).some((line) => /^\p{L}[^:]*$/u.test(line) && line.split(/\t| {2,}/).length > 3);
+  !/^(?:<|\{\s*")/m.test(text) &&
+  text.split("\n", 100).some((line) => /^[\p{L}|][^:]*$/u.test(line) && line.split(/\t|\|+| {2,}/).length > 3);
 
 /** Returns whether a scenario is YAML. JSON can also follow lines such as "headroom: a warning", or a tool's label. */
 export function isYaml(text: string): boolean {
