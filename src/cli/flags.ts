@@ -132,7 +132,8 @@ export const cliFlagDefinitions = {
     "Site=name,Size=workers,Status=ignore".`,
   cells: defineFlag(parseCellRules, "LIST", `${SINGLE_SCENARIO_COMMANDS} compare`)`
     Settle whole columns of a fleet list, as HEADING=RULE pairs such as "Nodes=sum,Masters=3". For cells such as
-    "healthy: 5, danger: 1", the rule is sum or one of the words. For cells without a number, it is a number or skip.`,
+    "healthy: 5, danger: 1", the rule is sum or one of the words. For cells without a number, it is a number or skip.
+    For a status, it is all, or the values that count, such as live+degraded.`,
   sheets: defineFlag(parseSheetNames, "LIST", `${SINGLE_SCENARIO_COMMANDS} compare`)`
     Sheets to read from the fleet workbook, or else from the other imported file, such as "Americas,Europe".`,
   encoding: defineFlag(parseEncoding, "NAME", `${SINGLE_SCENARIO_COMMANDS} compare`)`

@@ -33,6 +33,7 @@ export interface FileImportAwaitingConfirmation {
   readonly form?: HTMLFormElement;
   readonly notes: readonly string[];
   readonly input?: ScenarioInput;
+  readonly zeroed?: readonly string[];
   readonly questions?: readonly Question[];
   readonly layout?: DetectedFormatAndColumnMapping | undefined;
   /**
@@ -121,8 +122,8 @@ export function openImportPreview(options: ImportPreviewOptions): void {
     correct(chosen.choices);
   };
   const settleColumn = (heading: string, rule: string) => {
-    const {[heading]: _, ...cells} = corrections.cells ?? {};
-    corrections = {...corrections, cells: rule ? {...cells, [heading]: rule} : cells};
+    // An empty rule takes back one that the plan remembers.
+    corrections = mergeChoices(corrections, {cells: {[heading]: rule}});
     setTimeout(refresh);
   };
   const editRow = (place: string, edit: RowEdit) => {
@@ -166,7 +167,12 @@ export function openImportPreview(options: ImportPreviewOptions): void {
       encoding ? renderEncoding(corrections.encoding ?? encoding, reopen) : "",
       fleet?.columns.length && !otherTable && !fleet.source.isFromObjects ? renderRowKind(fleet, correctColumns) : "",
       ...Array.from(questions.values(), (question) => renderQuestion(question, (chosen) => answer(question, chosen))),
-      renderColumnRules([...cellErrors.values()], corrections.cells ?? {}, settleColumn),
+      renderColumnRules(
+        [...cellErrors.values()],
+        preview?.zeroed ?? [],
+        {...fleet?.choices.cells, ...corrections.cells},
+        settleColumn
+      ),
       problems.length ? renderCellProblems(problems, edits, editRow) : ""
     );
     rows.replaceChildren(fleet && preview?.input ? renderResultingRows(preview.input) : "");
@@ -259,12 +265,14 @@ function renderTotals({totals, fleet}: FileImportAwaitingConfirmation): HTMLElem
     ${recount && html`<pre><code>${recount.command}</code></pre>`}</div>`;
 }
 
-/** Removes the CLI's way to follow a message's advice. */
+/** Removes the CLI's way to follow a message's advice. The dialog offers a growth target as a question. */
 const omitFlags = (message: string) =>
-  message.replace(
-    / \(--(?:(?:columns|cells|sheets) ".*?"|sheets|encoding|currency|existing-hosts|milestones|provider[^)]*)\)/g,
-    ""
-  );
+  message
+    .replace(/\. You can set a growth target\..*/, "")
+    .replace(
+      / \(--(?:(?:columns|cells|sheets) ".*?"|sheets|encoding|currency|existing-hosts|milestones|provider[^)]*)\)/g,
+      ""
+    );
 
 const MAX_EXAMPLE_LENGTH = 40;
 

@@ -37,18 +37,28 @@ export function renderQuestion({text, answers, chosen}: Question, choose: (answe
   return html`<fieldset class="import-question"><legend>${text}</legend>${options}</fieldset>`;
 }
 
-/** Renders a text box and a Skip checkbox for each column in which several cells have no number. */
+/**
+ * Renders a text box and a Skip checkbox for each column in which several cells have no number.
+ *
+ * @param zeroed The headings of the columns in which such cells were read as 0.
+ */
 export function renderColumnRules(
   errors: readonly CellError[],
+  zeroed: readonly string[],
   rules: Readonly<Record<string, string>>,
   onChange: (heading: string, rule: string) => void
 ): HTMLElement | string {
-  const columns = groups(
+  const invalid = groups(
     errors.filter(({lacksNumber}) => lacksNumber),
     ({column}) => column.heading
   );
-  const lines = columns.flatMap(([heading, {length}]) => {
-    if (length < 2) return [];
+  const filled = Object.keys(rules).filter((heading) => rules[heading] === SKIP || Number(rules[heading]) >= 0);
+  const headings = new Set([
+    ...invalid.flatMap(([heading, {length}]) => (length > 1 ? heading : [])),
+    ...zeroed,
+    ...filled
+  ]);
+  const lines = Array.from(headings, (heading) => {
     const label = `Every ${heading} cell without a number`;
     const rule = rules[heading] ?? "";
     const input = html<HTMLInputElement>`<input type="text" inputmode="numeric" name=${label} aria-label=${label}

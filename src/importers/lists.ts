@@ -42,6 +42,7 @@ export interface ScenarioFieldImportResult extends Omit<InventoryImportResult<un
   readonly input: ScenarioInput;
   /** It is present for a cluster list. */
   readonly fleet?: ImportedFleet;
+  readonly zeroed?: readonly string[];
   readonly questions?: readonly Question[];
 }
 

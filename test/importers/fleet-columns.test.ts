@@ -189,11 +189,12 @@ describe("a status", () => {
 
   test("keeps the released result of --classes, with a warning", async () => {
     const {scenario, said} = await importList("classes", list);
-    expect([scenario?.machines, said]).toEqual([16, expect.stringContaining('--cells "Status=live+degraded"')]);
+    expect([scenario?.machines, said]).toEqual([16, expect.stringContaining('--cells "Status=degraded+live"')]);
   });
 
   test.each([
     ["Cluster,Upgrade status,Nodes|a,Done,4|b,Planned,9", 13],
+    ["Cluster,Nodes,Notes|a,4,new disks|b,9,retired|c,5,ask Ann", 9],
     ["Cluster,Lifecycle,Nodes|a,Production,4|b,Non-production,9", 13],
     ["Cluster,Nodes,Deleted at|a,4,|b,9,2025-03-01|c,5,2099-01-01", 9]
   ])("in %j needs no answer", async (text, machines) => {

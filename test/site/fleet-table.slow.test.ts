@@ -104,6 +104,64 @@ test("the preview asks one question, and lets the user correct and skip cells", 
   expect(problems).toEqual([]);
 });
 
+async function previewFinding(name: string) {
+  const {page, problems} = await visit(link);
+  await page.getByLabel("Scenario file").setInputFiles(`test/fixtures/fleet-lists/findings/${name}`);
+  return {page, problems, preview: page.getByRole("dialog", {name: "Import preview"})};
+}
+
+test("the preview chooses the sheets, and the plan remembers them", async () => {
+  const {page, problems, preview} = await previewFinding("sheets.xlsx");
+  await preview.getByText("7 clusters and 100 machines").waitFor();
+  await preview.getByLabel("Asia", {exact: true}).uncheck();
+  await preview.getByText('Did not read the sheet "Asia"').waitFor();
+  await confirmImport(page);
+  await expect.poll(() => readSize(page)).toEqual(["5", "60"]);
+  await page.waitForURL(/fleetSheets=Americas(?:,|%2C)Europe/);
+  expect(problems).toEqual([]);
+});
+
+test("the preview suggests an encoding, and reads the file again in another", async () => {
+  const {page, preview} = await previewFinding("korean.csv");
+  const encoding = preview.getByLabel("Encoding");
+  expect(await encoding.inputValue()).toBe("euc-kr");
+  await encoding.selectOption("windows-1252");
+  expect(await preview.getByRole("button", {name: "Import"}).isDisabled()).toBe(true);
+  await encoding.selectOption("euc-kr");
+  await confirmImport(page);
+  await expect.poll(() => readSize(page)).toEqual(["4", "43"]);
+  await page.waitForURL(/fleetEncoding=euc-kr/);
+});
+
+test("one answer settles a column of worded counts, and can be changed", async () => {
+  const {page, preview} = await previewFinding("worded-counts.csv");
+  await preview.getByLabel('Only "ready"').check();
+  await preview.getByLabel("All of them").check();
+  await confirmImport(page);
+  await expect.poll(() => readSize(page)).toEqual(["3", "27"]);
+  await page.waitForURL(/fleetCells=Nodes(?:=|%3D)sum/);
+});
+
+test("one number settles every cell that has none", async () => {
+  const {page} = await visit(link);
+  await openFleetTable(page);
+  await paste(page, "Production in Frankfurt: Name", "Cluster\tNodes\na\t4\nb\tTBD\nc\t?\nd\tTBD");
+  await editCell(page, "Every Nodes cell without a number", "6");
+  await page.getByText("4 clusters and 22 machines").waitFor();
+  await confirmImport(page);
+  await expect.poll(() => readSize(page)).toEqual(["4", "22"]);
+});
+
+test("one answer makes a later column the target of each row", async () => {
+  const {page, problems, preview} = await previewFinding("retail.csv");
+  await preview.getByLabel("By December 2028: 1,906 clusters and 5,880 machines").check();
+  await confirmImport(page);
+  await expect.poll(() => readSize(page)).toEqual(["1,156", "3,630"]);
+  expect(await getCell(page, "Newark Stores live in Northeast: Growth").inputValue()).toBe("To 620");
+  await page.waitForURL(/targetDate=2028-12/);
+  expect(problems).toEqual([]);
+});
+
 test("the table marks the regional split of a plan from 0.9.0 as an estimate", async () => {
   const {page} = await visit("");
   await page.getByLabel("Scenario file").setInputFiles("test/fixtures/fleet-lists/findings/stores-0.9.json");

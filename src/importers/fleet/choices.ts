@@ -35,7 +35,9 @@ export function findChoices(
     const applies = remembered.every(([heading]) => find(heading, [...headings, ...otherHeadings]));
     const entries = [...(applies ? remembered : []), ...Object.entries(own)];
     return Object.fromEntries(
-      entries.flatMap(([heading, value]) => (find(heading, headings) ? [[find(heading, headings), value]] : []))
+      Object.entries(Object.fromEntries(entries)).flatMap(([heading, value]) =>
+        value && find(heading, headings) ? [[find(heading, headings), value]] : []
+      )
     );
   };
   return {

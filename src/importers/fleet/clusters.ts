@@ -48,6 +48,8 @@ export interface ClusterListResult extends InventoryImportResult<ClusterProfile[
   readonly fleet: ImportedFleet;
   /** The questions that the list raises, each with the answer that was used. */
   readonly questions: readonly Question[];
+  /** The headings of the counts in which a cell such as "n/a" was read as 0. */
+  readonly zeroed: readonly string[];
 }
 
 /**
@@ -259,6 +261,7 @@ function convertParts(
     layout,
     fleet,
     questions,
+    zeroed: parts.flatMap((part) => part.table.zeroed ?? []),
     ...(Object.keys(others).length > 0 && {settings: others})
   };
 }

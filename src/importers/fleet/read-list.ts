@@ -35,6 +35,8 @@ export interface FleetTable extends ParsedInventoryTable {
   readonly emptySites: readonly ParsedInventoryRow[];
   readonly hasKnownHeadings?: boolean;
   readonly warnings: readonly string[];
+  /** The headings of the counts in which a cell such as "n/a" was read as 0. */
+  readonly zeroed?: readonly string[];
   readonly scopes?: ReadonlyMap<Column, Scope>;
   readonly ambiguity: Ambiguity | undefined;
 }
@@ -97,6 +99,7 @@ export function readFleetTable(
         toStandardUnitFieldId("classes", set.getMapping(column).field) + suffix
       ])
     );
+  const zeros = describeZeros(rows, list, tables);
   const [first] = doubtful;
   const isAssumed = isOpen && keepsPerCluster;
 
@@ -106,12 +109,13 @@ export function readFleetTable(
     has: (field) => table.has(field) || (field === "provider" && rows.some(({cell}) => cell(field))),
     emptySites: all.filter(isEmptySite),
     scopes,
+    zeroed: zeros.map(({heading}) => heading),
     hasKnownHeadings: list.hasKnownHeadings,
     notes: [
       ...table.notes,
       ...(kind === "node" ? [describe("nodes", {heading: set.find("name")?.heading})] : []),
       ...(merged.length ? [describe("merged-cells", {headings: quoteHeadings(merged)})] : []),
-      ...describeZeros(rows, list, tables),
+      ...zeros.map(({note}) => note),
       ...(isToolOutput ? [] : describeUnusedCounts(set, tables)),
       ...(isToolOutput || regionHeadings.size ? [] : describeOtherRegions(set, tables, options))
     ],
@@ -198,7 +202,7 @@ function describeZeros(
   rows: readonly ParsedInventoryRow[],
   {set, source}: MappedList,
   tables: InventoryImportLookupTables
-): string[] {
+): {heading: string; note: string}[] {
   const written = new Map(source.rows.map(({place, cells}) => [place, cells]));
   return set.list("clusters", "machines", "workers", "otherMachines", ...CONTROL_PLANE_FIELDS).flatMap((column) => {
     const isControlPlane = set.list(...CONTROL_PLANE_FIELDS).includes(column);
@@ -208,10 +212,11 @@ function describeZeros(
       getText(row) && PLACEHOLDER.test(getText(row)) && (isControlPlane ? !row.isManaged : !DASH.test(getText(row)));
     const gaps = rows.filter((row) => row.cells[column.index] === "0" && isGap(row));
     if (!gaps.length || !column.values.some(Boolean)) return [];
-    return formatInventoryImportMessage(tables, "clusters/zeros", {
+    const note = formatInventoryImportMessage(tables, "clusters/zeros", {
       heading: column.heading,
       values: listQuotedRowNames([...new Set(gaps.map(getText))].map((name) => ({name}))),
       names: [...new Set(listQuotedRowNames(gaps))]
     });
+    return {heading: column.heading, note};
   });
 }

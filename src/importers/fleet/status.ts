@@ -39,8 +39,8 @@ export const isOutOfService = (text: string): boolean =>
 
 /** Returns whether a column's heading or its cells show that it holds a status. */
 export function holdsStatus(column: Column, set: ColumnSet): boolean {
-  if (set.list("status").includes(column)) return true;
-  if (column.isNumeric || !set.list(IGNORE_COLUMN).includes(column) || set.isFixed(column)) return false;
+  if (set.isFixed(column)) return set.list("status").includes(column);
+  if (column.isNumeric || !set.list(IGNORE_COLUMN, "status").includes(column)) return false;
 
   const values = countValues(column) > MAX_STATUSES ? [] : [...new Set(column.filled)];
   const hasLive = values.some(

@@ -27,6 +27,7 @@ export function assignTexts(
 ): void {
   const {scenario = {}} = options;
   assignFilters(set, tables);
+  set.assign("status", ...set.listTexts().filter((column) => holdsStatus(column, set)));
   if (!set.find("provider")) set.assign("provider", findProvider(set, options));
   assignName(set);
   if (!set.find("group")) set.assign("group", findGroup(set, scenario));
@@ -90,7 +91,7 @@ function findGroup(set: ColumnSet, {classes}: ScenarioInput): Column | undefined
     !name || (getRowKind(set) === "cluster" ? name.cells.length : new Set(name.filled).size) > MAX_SINGLE_CLUSTERS;
   const repeating = set.listTexts().filter(({repeats}) => repeats);
   const implied =
-    repeating.find((column) => column.subject === "environment" && !holdsStatus(column, set)) ??
+    repeating.find((column) => column.subject === "environment") ??
     repeating.find(({heading, filled}) => heading === SHEET_HEADING && filled.every(isEnvironment)) ??
     repeating.find(({words}) => GROUP_HEADING.test(words));
   return repeating.find(({words}) => words === "group") ?? (isLong || repeating.some(isRate) ? implied : undefined);
