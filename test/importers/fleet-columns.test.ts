@@ -114,6 +114,18 @@ describe("a later column", () => {
     for (const date of ["2028-12", "2029-12"]) expect(getMonth(date)).toMatchObject({clusters: 1_906, machines: 5_880});
   });
 
+  test("is updated by a reimport into a saved plan", async () => {
+    const list = readFileSync(finding("retail.csv"), "utf8");
+    const saved = await commandLine("plan a.csv --columns StoresFY28=target --format scenario", {"a.csv": list});
+    const files = {"a.csv": list.replace("620", "700").replace("1,900", "1,980"), "plan.json": saved.output};
+    const {output} = await commandLine("plan a.csv --scenario plan.json --format scenario", files);
+    const {to, profileGrowth} = JSON.parse(output);
+    expect([to, profileGrowth.slice(0, 3).map((entry: string) => entry.split(":")[1])]).toEqual([
+      1_986,
+      ["700", "none", "540"]
+    ]);
+  });
+
   test("of workers gives the machines at each date", async () => {
     const getMonth = await forecast("years.csv", "Workers2027=target,Workers2028=target");
     expect(["2027-02", "2027-12", "2028-12"].map((date) => getMonth(date).machines)).toEqual([33, 43, 57]);
@@ -185,6 +197,11 @@ describe("a status", () => {
       const {said} = await importFleet(list, ...flag);
       expect([said.includes(`total: ${totals}`), said.includes("total row gives")], said).toEqual([true, false]);
     }
+  });
+
+  test("is still offered if its rows lack a count", async () => {
+    const {said} = await importFleet(lines("Cluster,Status,Nodes|a,Live,4|b,Live,5|c,Being built,TBD"));
+    expect(said).toContain('some rows need a count (--cells "Status=all")');
   });
 
   test("keeps the released result of --classes, with a warning", async () => {

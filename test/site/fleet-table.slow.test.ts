@@ -158,7 +158,7 @@ test("one answer makes a later column the target of each row", async () => {
   await confirmImport(page);
   await expect.poll(() => readSize(page)).toEqual(["1,156", "3,630"]);
   expect(await getCell(page, "Newark Stores live in Northeast: Growth").inputValue()).toBe("To 620");
-  await page.waitForURL(/targetDate=2028-12/);
+  await expect.poll(() => readText(page, ".what-if")).toContain("Target date: 2028-12");
   expect(problems).toEqual([]);
 });
 

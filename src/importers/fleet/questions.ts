@@ -1,6 +1,7 @@
 // Turns an ambiguity in a fleet list into one question. Each answer's totals come from importing the list with it.
 
 import {toSheetChoice} from "../../lib/common/text/sheets.js";
+import {CellError} from "../table/cell-numbers.js";
 import type {ImportChoices} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables, toOneLine} from "../table/messages.js";
 
@@ -44,7 +45,8 @@ export class OpenQuestionError extends Error {
 }
 
 /**
- * Returns the question for an ambiguity, without the answers that give no valid fleet.
+ * Returns the question for an ambiguity, without the answers that give no valid fleet. An answer stays if it only has
+ * cells to fill in.
  *
  * @param count Returns the totals of the list with some choices, or throws if they are invalid.
  * @throws the first answer's error if no answer is valid
@@ -59,7 +61,9 @@ export function createQuestion(
       return {...answer, totals: count(answer.choices)};
     } catch (error) {
       errors.push(error);
-      return undefined;
+      return error instanceof CellError && error.lacksNumber
+        ? {...answer, totals: "some rows need a count"}
+        : undefined;
     }
   });
   if (errors.length === answers.length) throw errors[0];
