@@ -60,7 +60,7 @@ function suggestField({measure, qualifier}: Column, set: ColumnSet): string | un
 }
 
 /**
- * Returns whether a column whose heading says nothing could be a further role. Such a column stands beside the other
+ * Returns whether a column whose heading says nothing could be a further role. Such a column is next to the other
  * roles, and either has a standard size or is missing from some clusters. A score or a price is neither.
  */
 function mayBeRole({index, values}: Column, set: ColumnSet): boolean {

@@ -47,11 +47,11 @@ describe("Excel workbook import", () => {
       ["Ada", 1.125]
     ];
     const found = await decodeTableFile(await workbook({Notes: notes, Fleet: fleet, Empty: []}), milestonesImportRules);
-    expect(found.notes).toEqual(['used the sheet "Fleet"']);
+    expect(found.notes).toEqual(['used the sheet "Fleet"', 'did not read the sheet "Notes"']);
     expect(parseMilestonesTable(found.text)).toEqual({milestones});
     const misnamed: SheetData = [["Date", "Sites"]];
     const likeliest = await decodeTableFile(await workbook({Notes: notes, Plan: misnamed}), milestonesImportRules);
-    expect(likeliest.notes).toEqual(['used the sheet "Plan"']);
+    expect(likeliest.notes).toEqual(['used the sheet "Plan"', 'did not read the sheet "Notes"']);
     expect(await readError(await workbook({Empty: []}))).toContain("(sheets found: none)");
   });
 
@@ -63,7 +63,10 @@ describe("Excel workbook import", () => {
     const book = editPart(await workbook({old, Fleet: fleet}), "xl/workbook.xml", (xml) =>
       xml.replace('name="old"', 'name="old" state="hidden"')
     );
-    expect((await decodeTableFile(book, milestonesImportRules)).notes).toEqual(['used the sheet "Fleet"']);
+    expect((await decodeTableFile(book, milestonesImportRules)).notes).toEqual([
+      'used the sheet "Fleet"',
+      'did not read the sheet "old", because the workbook hides the data'
+    ]);
   });
 
   test("skips chart sheets and dialog sheets", async () => {
@@ -183,7 +186,11 @@ describe("a table that is not UTF-8", () => {
 
   test("is read as Windows-1252, with a note", async () => {
     const contents = await decodeTableFile(Buffer.from("name;price\nZ\xfcrich;5 \x80", "latin1"), rules);
-    expect(contents).toEqual({text: "name;price\nZürich;5 €", notes: [expect.stringContaining("Windows-1252")]});
+    expect(contents).toEqual({
+      text: "name;price\nZürich;5 €",
+      notes: [expect.stringContaining("Windows-1252")],
+      encoding: "windows-1252"
+    });
   });
 
   test("is rejected if it is binary", async () => {
