@@ -184,6 +184,12 @@ describe("a plan remembers", () => {
     expect(fleet?.machines).toBe(26);
   });
 
+  test("no rule that the next list has no words for", async () => {
+    const plan = save("plan.json", JSON.stringify({fleetCells: "Nodes=ready,Status=live"}));
+    const {fleet, said} = await importFleet("Cluster,Status,Nodes\na,Running,4", "--scenario", plan);
+    expect(fleet?.machines, said).toBe(4);
+  });
+
   test("the encoding", async () => {
     const path = save("a.csv", Buffer.from("Cluster,Site,Nodes\na,Plze\xf2,4", "latin1"));
     expect((await reimport(path, "--encoding", "cp1250")).fleet?.regions).toEqual({Plzeň: 1});

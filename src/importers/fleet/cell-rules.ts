@@ -52,7 +52,7 @@ function findWords({rows}: RawImportedTable, {heading, index, field}: ColumnToFi
 }
 
 /**
- * Returns a table with the user's edits and rules applied, and its worded columns. Without a rule, those are added up.
+ * Returns a table with the user's edits and rules applied, its worded columns and the rules that fit. Without a rule, those are added up.
  *
  * @throws Error if a rule names a word that its column does not have
  */
@@ -61,8 +61,9 @@ export function correctCells(
   columns: readonly ColumnToFieldMapping[],
   rules: CellRules,
   tables: InventoryImportLookupTables,
-  {edits = {}}: InventoryImportOptions
-): {table: RawImportedTable; worded: WordedColumn[]} {
+  {edits = {}, cells: given = {}}: InventoryImportOptions
+): {table: RawImportedTable; worded: WordedColumn[]; rules: CellRules} {
+  const applied = {...rules};
   const notes = [...source.notes];
   const skipped = new Set(source.rows.flatMap(({place}) => (edits[place]?.isSkipped ? place : [])));
   const withCells = (row: Row, cells: Readonly<Record<number, string>> | undefined): Row =>
@@ -74,13 +75,18 @@ export function correctCells(
     const rule = rules[heading] ?? SUM;
     const {labels} = worded.find((column) => column.index === index) ?? {};
     const fillsGaps = rule === SKIP || Number(rule) >= 0;
-    const label = fillsGaps || rule === SUM ? undefined : rule;
+    let label = fillsGaps || rule === SUM ? undefined : rule;
     const statuses = label && !labels ? rows.map(({cells}) => toStatus(cells[index] ?? "")) : [];
     // The rule for a column of words chooses rows, which happens once the totals are checked.
     if (label && !labels && (label === ALL || label.split("+").some((status) => statuses.includes(toStatus(status)))))
       continue;
-    if (label && !labels?.includes(label))
-      throw new Error(formatInventoryImportMessage(tables, "clusters/unknown-rule", {heading, rule, labels}));
+    if (label && !labels?.includes(label)) {
+      if (Object.values(given).includes(rule))
+        throw new Error(formatInventoryImportMessage(tables, "clusters/unknown-rule", {heading, rule, labels}));
+      // The plan remembers the rule from a list that had other words.
+      delete applied[heading];
+      label = undefined;
+    }
 
     const getCell = ({cells}: Row) => cells[index] ?? "";
     if (labels) {
@@ -107,5 +113,5 @@ export function correctCells(
   }
 
   if (skipped.size) notes.push(formatInventoryImportMessage(tables, "clusters/skipped", {places: [...skipped]}));
-  return {table: {...source, rows: rows.filter(({place}) => !skipped.has(place)), notes}, worded};
+  return {table: {...source, rows: rows.filter(({place}) => !skipped.has(place)), notes}, worded, rules: applied};
 }

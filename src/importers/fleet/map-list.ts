@@ -1,7 +1,6 @@
 // Decides what each row of a fleet list is, what each column holds, and what remains for the user to decide.
 
 import {isKubectlTopOutput} from "../../lib/common/text/kubectl-top.js";
-import {formatTruncatedList} from "../../lib/common/text/message-template.js";
 import {isDateCell} from "../table/column-hints.js";
 import {checkWidth, createHeadingToFieldMapper, type HeaderRowFieldMapping} from "../table/column-mapping.js";
 import {describeUnusableFile} from "../table/column-messages.js";
@@ -11,8 +10,9 @@ import {formatInventoryImportMessage, type InventoryImportLookupTables, quoteHea
 import type {ListSource, RawImportedTable} from "../table/raw-table.js";
 import {parseRawImportedTable} from "../table/source.js";
 import {findDataRows} from "../table/total-rows.js";
-import {correctCells, SUM, type WordedColumn} from "./cell-rules.js";
+import {correctCells} from "./cell-rules.js";
 import {type ColumnChoices, findChoices} from "./choices.js";
+import {askCells, askCurrent, askRegion, askStatus} from "./column-questions.js";
 import {type Column, ColumnSet, describeColumn, namesControlPlane} from "./columns.js";
 import {assignCounts, findTwins, guessRoles, namesClusters} from "./count-columns.js";
 import {resolveDates} from "./dated-columns.js";
@@ -23,7 +23,6 @@ import {type Ambiguity, mapHeadings} from "./questions.js";
 import {isReleasedSize} from "./released-names.js";
 import {assignClusterParts, assignRowName, getRowKind, type RowKind} from "./row-kinds.js";
 import {flattenSheet, lacksHeader} from "./sheet-layout.js";
-import {ALL, findStatusDoubt, toStatus} from "./status.js";
 import {assignTexts} from "./text-columns.js";
 
 /** A fleet list whose columns have their fields. Its rows may still be invalid. */
@@ -94,9 +93,10 @@ export function mapFleetTable(
       isFromObjects ? OBJECT_COLUMNS : {}
     )(parsed.headings);
   const headings = mapChosen().columns.map(({heading}) => heading);
-  const choices = findChoices(headings, otherHeadings, options);
-  const chosen = mapChosen(choices.columns);
-  const {table: source, worded} = correctCells(parsed, chosen.columns, choices.cells, tables, options);
+  const {columns, cells} = findChoices(headings, otherHeadings, options);
+  const chosen = mapChosen(columns);
+  const {table: source, worded, rules} = correctCells(parsed, chosen.columns, cells, tables, options);
+  const choices = {columns, cells: rules};
   const dated = resolveDates(describeColumns(source, chosen), chosen.columns);
   const set = new ColumnSet(dated.columns, chosen.columns);
 
@@ -182,97 +182,6 @@ function isCountable(set: ColumnSet): boolean {
   const name = set.find("name");
   const isAboutClusters = namesClusters(set) || set.all.some(({words}) => /\b(?:kubernetes|k8s)\b/.test(words));
   return Boolean(name && !name.repeats && isAboutClusters && !unexplained.length && !set.find("nodePool"));
-}
-
-/** Asks which of several columns for one count is today's. An answer ignores the others. */
-function askCurrent(
-  rivals: readonly (readonly Column[])[],
-  set: ColumnSet,
-  tables: InventoryImportLookupTables
-): Ambiguity | undefined {
-  const isUsed = ({index}: Column) =>
-    set.mappings.some((column) => column.index === index && column.field !== IGNORE_COLUMN);
-  if (!rivals[0]?.some(isUsed)) return undefined;
-  return {
-    text: formatInventoryImportMessage(tables, "clusters/ask-current"),
-    answers: rivals.map((own) => ({
-      label: formatTruncatedList(quoteHeadings(own)),
-      choices: {columns: mapHeadings(IGNORE_COLUMN, rivals.filter((other) => other !== own).flat())}
-    }))
-  };
-}
-
-/** Asks which numbers count in cells that have several. One answer applies to all such columns. */
-function askCells(
-  worded: readonly WordedColumn[],
-  set: ColumnSet,
-  {cells}: ColumnChoices,
-  tables: InventoryImportLookupTables
-): Ambiguity | undefined {
-  const ignored = set.list(IGNORE_COLUMN).map(({index}) => index);
-  const open = worded.filter(
-    ({heading, index, labels}) => labels.length > 1 && !cells[heading] && !ignored.includes(index)
-  );
-  const shared = open[0]?.labels.filter((label) => open.every(({usual}) => usual.includes(label)));
-  return (
-    shared && {
-      text: formatInventoryImportMessage(tables, "clusters/ask-cells", {names: quoteHeadings(open)}),
-      answers: [SUM, ...shared].map((rule) => ({
-        label: rule === SUM ? "All of them" : `Only "${rule}"`,
-        choices: {cells: mapHeadings(rule, open)}
-      }))
-    }
-  );
-}
-
-const MAX_STATUS_ANSWERS = 3;
-
-/** Asks which statuses count, if some are neither those of running clusters nor of retired ones. */
-function askStatus(
-  set: ColumnSet,
-  {cells}: ColumnChoices,
-  tables: InventoryImportLookupTables,
-  {isLegacy}: InventoryImportOptions
-): Ambiguity | undefined {
-  const doubt = findStatusDoubt(set);
-  if (!doubt || cells[doubt.column.heading]) return undefined;
-
-  const {column, running, others} = doubt;
-  const quote = (statuses: readonly string[]) =>
-    formatTruncatedList(statuses.map((status) => `"${column.filled.find((cell) => toStatus(cell) === status)}"`));
-  const subsets = [
-    running,
-    ...(others.length > 1 && others.length <= MAX_STATUS_ANSWERS ? others.map((other) => [...running, other]) : [])
-  ];
-  const answers = [
-    ...subsets.map((statuses) => ({
-      label: `Only ${quote(statuses)}`,
-      choices: {cells: mapHeadings(statuses.join("+"), [column])}
-    })),
-    {label: `Also ${quote(others)}`, choices: {cells: mapHeadings(ALL, [column])}}
-  ];
-  return {
-    text: formatInventoryImportMessage(tables, "clusters/ask-status", {names: quoteHeadings([column])}),
-    answers,
-    ...(isLegacy && {chosen: subsets.length, isAssumed: true})
-  };
-}
-
-/** Asks whether the regions are in the column whose heading says so, or in the one that holds places. */
-function askRegion(
-  rivals: readonly Column[],
-  tables: InventoryImportLookupTables,
-  {isLegacy, keepsRegions}: InventoryImportOptions
-): Ambiguity | undefined {
-  if (!rivals.length || keepsRegions) return undefined;
-  return {
-    text: formatInventoryImportMessage(tables, "clusters/ask-region"),
-    answers: rivals.toReversed().map((column) => ({
-      label: `${quoteHeadings([column])} (${formatTruncatedList([...new Set(column.filled)])})`,
-      choices: {columns: mapHeadings("region", [column])}
-    })),
-    ...(isLegacy && {chosen: 1, isAssumed: true})
-  };
 }
 
 /** Asks what the numbers of a list count, if no heading says so. */
