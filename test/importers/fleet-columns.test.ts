@@ -136,6 +136,11 @@ describe("a later column", () => {
     expect(said).toContain("By December 2040: 7 clusters and 55 machines");
   });
 
+  test.each(["TBD", ""])("does not stand in for today's count of %j", async (cell) => {
+    const {said} = await importFleet(lines(`Cluster,Masters,Workers (actual),Workers 2040|a,3,${cell},8`));
+    expect(said).toContain("row 2, column Workers (actual)");
+  });
+
   test("needs a date", async () => {
     const text = lines("Cluster,Nodes,Planned nodes|a,4,8");
     expect((await importFleet(text)).said).toContain('left out "Planned nodes"');

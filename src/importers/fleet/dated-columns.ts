@@ -4,7 +4,7 @@ import {greatest, groups, least} from "d3-array";
 import type {ColumnToFieldMapping} from "../table/column-mapping.js";
 import {IGNORE_COLUMN} from "../table/fields.js";
 import type {Column} from "./columns.js";
-import {isDetail} from "./headings.js";
+import {isDetail, isPlainCount} from "./headings.js";
 
 /** The times that a heading can state, from the one that is most surely today. */
 export const TIMES: readonly Column["time"][] = ["current", "unstated", "desired", "dated", "other"];
@@ -24,8 +24,10 @@ const isBare = ({measure, qualifier}: Column): boolean => !qualifier && (measure
 /** Resolves the columns that differ only by date. They are alternatives, and are never added up. */
 export function resolveDates(columns: readonly Column[], mappings: readonly ColumnToFieldMapping[]): DatedColumns {
   const getMapping = (column: Column) => mappings[columns.indexOf(column)] as ColumnToFieldMapping;
+  // Today's column stays today's if its cells are invalid, so that they are reported.
+  const isCount = (column: Column) => column.isNumeric || isPlainCount({...column, time: "unstated"});
   const counts = columns.filter(
-    (column) => column.isNumeric && column.time !== "bound" && !column.isOtherQuantity && !isDetail(column)
+    (column) => isCount(column) && column.time !== "bound" && !column.isOtherQuantity && !isDetail(column)
   );
   const main = counts.filter(
     (column) =>

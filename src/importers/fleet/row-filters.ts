@@ -86,7 +86,7 @@ function dropInactive(all: readonly Row[], set: ColumnSet, rules: Rules, today: 
 
 /** Drops the rows that have a count for a later date, but none for today. */
 function dropUnbuilt(rows: readonly Row[], set: ColumnSet): Filtered {
-  const used = set.list("clusters", "machines", "workers").map(({index}) => index);
+  const used = set.list("clusters", "machines", "workers", ...CONTROL_PLANE_FIELDS).map(({index}) => index);
   const later = set.all.filter(({alternativeTo = -1}) => used.includes(alternativeTo));
   const isUnbuilt = ({cells}: Row) =>
     used.every((index) => !cells[index]) && later.some(({index}) => Number(cells[index]) > 0);

@@ -29,7 +29,7 @@ export async function convertWorkbookToCsv(bytes: Uint8Array, spec: TableParseOp
   const named = previews.map((preview) => ({name: preview.sheet, preview}));
   const chosen = spec.sheets?.map((name) => findSheet(named, name).preview) ?? [];
 
-  let main = chosen[0] ?? readable.find((candidate) => findHeader(candidate, spec));
+  let main: Sheet | undefined = chosen[0] ?? readable.find((candidate) => findHeader(candidate, spec));
   if (!main && readable.length !== 1) rejectOversize(Math.max(0, ...sheetSizes.values()));
   main ??= findLikeliestSheet(readable, spec);
   if (!main) {
