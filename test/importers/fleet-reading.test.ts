@@ -5,8 +5,8 @@ import {range} from "d3-array";
 import {describe, expect, test} from "vitest";
 import {loadBuiltInPlaces} from "../../src/data/tables.js";
 import {parseClusterList} from "../../src/importers/fleet/clusters.js";
-import {mapFleetList} from "../../src/importers/fleet/read-list.js";
 import {chooseRowKind} from "../../src/importers/fleet/row-kinds.js";
+import {mapFleetFile} from "../../src/importers/fleet/workbook.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {toRows} from "../../src/lib/inputs/scenario/fleet/rows.js";
 import {completeScenario} from "../../src/lib/inputs/scenario/scenario.js";
@@ -77,7 +77,7 @@ describe("a doubt", () => {
     ["Cluster,Masters,Workers,Quorum|a,3,4,2|b,3,9,2", '"Quorum", which could be a count'],
     ["Cluster,Nodes,Wing|a,4,x|b,9,x|c,5,z", 'If "Wing" lists places'],
     ["Cluster,Region,Site,Nodes|a,EU,x,4|b,EU,y,9|c,US,z,5|d,US,z,5", 'To plan by "Site" instead'],
-    ["Cluster,Status,Nodes|a,Live,4|b,Planned,9", 'included the rows whose "Status" is "Planned"']
+    ["Cluster,Status,Nodes|a,Live,4|b,Degraded,9", 'included the rows whose "Status" is "Degraded"']
   ])("about %j is reported", async (text, note) => {
     expect((await importFleet(lines(text))).said).toContain(note);
   });
@@ -109,8 +109,8 @@ describe("a doubt", () => {
     ["cluster", "Cluster,Pool,Nodes|a,x,4|a,y,9", "2 clusters and 13 machines"]
   ] as const)("about the rows is settled by choosing %s", (kind, list, totals) => {
     const text = lines(list);
-    const columns = chooseRowKind(kind, mapFleetList(text, operations, {}).set);
-    expect(mapFleetList(text, operations, {columns}).kind).toBe(kind);
+    const columns = mapFleetFile(text, operations, {}).lists.map(({set}) => chooseRowKind(kind, set))[0];
+    expect(mapFleetFile(text, operations, {columns}).lists[0]?.kind).toBe(kind);
     expect(parseClusterList(text, operations, {columns}).totals).toBe(totals);
   });
 });

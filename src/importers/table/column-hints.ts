@@ -16,7 +16,7 @@ import {
 } from "./fields.js";
 import type {RawImportedTable} from "./raw-table.js";
 
-/** An ignored column, with the nonempty cells of its first rows. */
+/** An ignored column, with its nonempty cells. */
 export interface SpareColumn extends ColumnToFieldMapping {
   readonly cells: readonly string[];
 }
@@ -31,14 +31,11 @@ export interface ColumnHint {
   readonly problem?: string | undefined;
 }
 
-const SAMPLED_ROWS = 200;
-
 /** Returns the columns that were ignored only because their heading is unknown, unless they are empty. */
 export function listSpareColumns({rows}: RawImportedTable, columns: readonly ColumnToFieldMapping[]): SpareColumn[] {
-  const sample = rows.slice(0, SAMPLED_ROWS);
   return columns
     .filter(({field, supersededBy, isExplicit}) => field === IGNORE_COLUMN && !supersededBy && !isExplicit)
-    .map((column) => ({...column, cells: sample.flatMap(({cells}) => cells[column.index] || [])}))
+    .map((column) => ({...column, cells: rows.flatMap(({cells}) => cells[column.index] || [])}))
     .filter(({cells}) => cells.length > 0);
 }
 
@@ -58,6 +55,16 @@ const COUNT = /qty|quant|^(?:count|number|units|copies|anzahl|menge|pcs)\b/i;
 const USAGE = /used|\buse\b|usage|util|load|consum|alloc|commit|peak|demand|%/i;
 const FREE = /free|avail|unused|remain|left|spare|headroom/i;
 export const PRICE_HEADING = /pri[cx]|preis|cost|\brate\b|charge|\bfee|month|hour|annual|year|usd|eur|\p{Sc}/iu;
+
+const periodsByPriceField = {
+  pricePerMonth: /month|(?:\/|per) ?mo\b/i,
+  pricePerHour: /hour|hr\b|(?:\/|per) ?h\b/i,
+  pricePerYear: /year|annual|yr\b/i
+};
+
+/** Returns the price field for the period that a heading or a cell states. */
+export const findPriceField = (text: string): string | undefined =>
+  Object.entries(periodsByPriceField).find(([, period]) => period.test(text))?.[0];
 
 const THREADS = /thread|logical|v ?cpu/i;
 const PER_SOCKET = /(?:per|pro|\/) ?(?:cpu|sock|proc|package)/i;
@@ -227,15 +234,7 @@ const concernsByList: Readonly<Partial<Record<InventoryFileKind, readonly Concer
     {
       find: numeric(({heading, cells}) => {
         const text = `${heading} ${cells[0]}`;
-        return (
-          PRICE_HEADING.test(text) &&
-          !/^hours\b/i.test(heading) &&
-          (/hour|hr\b|\/ ?h\b/i.test(text)
-            ? "pricePerHour"
-            : /year|annual|yr\b/i.test(text)
-              ? "pricePerYear"
-              : "pricePerMonth")
-        );
+        return PRICE_HEADING.test(text) && !/^hours\b/i.test(heading) && (findPriceField(text) ?? "pricePerMonth");
       })
     }
   ],

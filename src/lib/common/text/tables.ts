@@ -3,6 +3,7 @@
 import {
   alignTabPaddedCellsToHeadings,
   convertSpaceAlignedTableToTsv,
+  findLongLineError,
   findSpaceAlignedHeadings,
   isTableBorderLine
 } from "./aligned-tables.js";
@@ -18,10 +19,16 @@ export interface TableParseOptions {
   readonly isHeader: (names: readonly string[]) => boolean;
   /** Counts the known headings in a row. If no sheet of a workbook has the header, the sheet with the most is read. */
   readonly countKnownHeadings?: (names: readonly string[]) => number;
+  /** Returns whether a row could head a table without the required columns, so that its sheet is loaded in full. */
+  readonly mayBeHeader?: (names: readonly string[]) => boolean;
   /** Returns the index of the date column in a header, if the table has one. */
   readonly findDateColumn?: (names: readonly string[]) => number | undefined;
   /** Returns how to add another sheet's columns to the table, given both headers, or `undefined` if it has none to add. */
   readonly findJoin?: (names: readonly string[], otherNames: readonly string[]) => SheetJoin | undefined;
+  /** The sheets that the user chose. */
+  readonly sheets?: readonly string[] | undefined;
+  /** The encoding that the user chose for text that is not Unicode. */
+  readonly encoding?: string | undefined;
   /** Whether a workbook's numbers that are formatted as dollars get a dollar sign, as those in other currencies do. */
   readonly keepsDollarSigns?: boolean;
   /**
@@ -62,7 +69,7 @@ export interface ParsedTextTable {
   readonly joinedLines: number;
   /** Whether reading stopped at the row limit. */
   readonly isTruncated: boolean;
-  /** The error message if the table is too large to read. The table then has no rows. */
+  /** The error message if the table cannot be read completely. */
   readonly problem: string | undefined;
 }
 
@@ -76,7 +83,9 @@ export function readTextTable(
     .slice(separatorLine.length)
     .replace(/^\ufeff/, "")
     .replace(COPY_ARTIFACTS, "")
-    .replace(/[│┃║]/g, "|");
+    .replace(/[│┃║]/g, "|")
+    // Jira and Confluence double the bars of a header.
+    .replace(/^\|\|[^|\n].*\|\|[ \r]*$/m, (header) => header.replaceAll("||", "|"));
   const {text: table, joinedLines} = joinWrappedRows(plainText);
 
   // Detect the separator from the header if possible, because the first line may be a title that has none.
@@ -91,7 +100,7 @@ export function readTextTable(
     ? " "
     : (declaredSeparator ?? detectSeparator(delimitedHeader ?? lines.find((line) => line.trim()) ?? ""));
 
-  const {rows, problem} = alignedHeader
+  const {rows, problem, unclosedRow} = alignedHeader
     ? splitDelimitedRows(convertSpaceAlignedTableToTsv(table, alignedHeader, maxRows), "\t", maxRows)
     : splitDelimitedRows(table, separator, maxRows);
   const headerIndex = rows.findIndex(({cells}) => isHeaderRow(cells));
@@ -106,7 +115,12 @@ export function readTextTable(
     separator,
     joinedLines,
     isTruncated: maxRows !== undefined && rows.length > maxRows,
-    problem
+    problem:
+      problem ??
+      (alignedHeader && findLongLineError(table)) ??
+      (header && unclosedRow
+        ? `row ${unclosedRow}: a quotation mark is never closed. Close it or remove it`
+        : undefined)
   };
 }
 
