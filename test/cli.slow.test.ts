@@ -78,7 +78,7 @@ describe("headroom CLI process", () => {
     const directory = tempDirForTest();
     const out = join(directory, "config");
     const written = headroom("config", "--out", out, "--clusters", "300");
-    expect(written).toMatchObject({status: 0, stderr: [], stdout: expect.stringContaining("management/objects.yaml")});
+    expect(written).toMatchObject({status: 0, stderr: [], stdout: expect.stringContaining("README.md")});
     expect(existsSync(join(out, "management/objects.yaml"))).toBe(true);
 
     // A second run must not overwrite the directory.

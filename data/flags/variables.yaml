@@ -14,6 +14,7 @@
 - {id: OBJECT_STORE_ENDPOINT, about: "Object storage host and port (without https://)", example: "objects.example.com:443"}
 - {id: OBJECT_STORE_ACCESS_KEY, about: Access key with read and write access to the bucket, secret: true}
 - {id: OBJECT_STORE_SECRET_KEY, about: Secret key for the bucket's access key, secret: true}
+- {id: OBJECT_STORE_SERVICE_ACCOUNT, about: JSON key of a Google Cloud service account with read and write access to the bucket, secret: true}
 - {id: CSI_STORAGE_CONTAINER, about: Prism Element storage container for persistent volumes, example: default-container}
 - {id: MANAGEMENT_CLUSTER_NAME, about: Management cluster name, example: management}
 - {id: MANAGEMENT_ENDPOINT_IP, about: "Unused IP address in the subnet for the management cluster's API server", example: "10.0.0.5"}

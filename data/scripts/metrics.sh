@@ -67,7 +67,9 @@ if (($# == 2)); then
 fi
 
 site=${1:-${sites[0]}}
-if [[ ! -d $site || ($# == 0 && ${#sites[@]} -gt 1) ]]; then
+site=${site#./}
+site=${site%/}
+if [[ " ${sites[*]} " != *" $site "* || ($# == 0 && ${#sites[@]} -gt 1) ]]; then
   echo "Specify the management cluster's directory, one of: ${sites[*]}" >&2
   exit 1
 fi

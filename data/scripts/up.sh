@@ -40,6 +40,10 @@ site=((if !severalSites: ${sites[0]}))
 ((if severalSites)) for one in "${sites[@]}"; do
 ((if severalSites))   if [[ ${one##*/} == "${1:-}" ]]; then site=$one; fi
 ((if severalSites)) done
+((if severalSites)) if [[ -z $site && -n ${1:-} ]]; then
+((if severalSites))   echo "This directory does not set up $1. The name must be one of: ${sites[*]##*/}" >&2
+((if severalSites))   exit 1
+((if severalSites)) fi
 ((if severalSites)) if [[ -z $site$bare ]]; then lacks "the management cluster name, one of: ${sites[*]##*/}"; fi
 for tool in "$kubectl" "$clusterctl" "$helm" envsubst((if tools:  ((tools)))); do
   command -v "$tool" >/dev/null || lacks "the $tool command"
@@ -79,6 +83,9 @@ if [[ -z $bare$has_prometheus && $defaults != *true* ]]; then lacks "a default S
 ((if hasLoadBalancers))   fi
 ((if hasLoadBalancers))   "${probe[@]}" delete service headroom-probe --ignore-not-found
 ((if hasLoadBalancers)) fi
+((if authorityFolder)) if [[ -z $bare$has_prometheus && ! (-s secrets/authority.crt && -s secrets/authority.key) ]]; then
+((if authorityFolder))   lacks "secrets/authority.crt and secrets/authority.key from the directory for ((authorityFolder))"
+((if authorityFolder)) fi
 ((if hasOwnEtcd)) if [[ -n $site && -z $bare ]]; then
 ((if hasOwnEtcd))   members=$(grep -v '^#' "$site/etcd-metrics.yaml" | grep -oE '(\[[0-9a-f:]+\]|[[:alnum:].-]+):2381') || lacks "the etcd member addresses in $site/etcd-metrics.yaml"
 ((if hasOwnEtcd))   for member in $members; do

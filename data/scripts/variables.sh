@@ -9,7 +9,7 @@ if [[ -e ${BASH_SOURCE[0]%variables.sh}values.sh ]]; then . "${BASH_SOURCE[0]%va
 # From the plan
 ((if gates)) export ((gates))
 ((ofInstaller))
-((if !ofInstaller)) provider=((provider))
+provider=((provider))
 ((if !ofInstaller)) provider_version=((providerVersion))
 ((if !ofInstaller)) providers=((providers))
 sites=((sites))

@@ -1,4 +1,5 @@
-// Keeps the hubs and assignments of a configuration folder when it is generated again, because its clusters may be running.
+// Keeps the hubs, assignments and provider of a configuration folder when it is generated again, because its clusters may
+// be running.
 
 import {sort} from "d3-array";
 import {openSavedPlan} from "../lib/analyses/legacy/migrate.js";
@@ -6,9 +7,13 @@ import {parseAddress} from "../lib/inputs/scenario/address.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {markUnrecorded, parseScenarioQuery} from "../lib/inputs/scenario/link.js";
 import {locateRegions} from "../lib/inputs/scenario/locate.js";
+import {isHybridFleet} from "../lib/inputs/scenario/region-providers.js";
 import {listRegionNames} from "../lib/inputs/scenario/region-references.js";
+import type {Plan} from "../lib/model/plan/plan.js";
 import {keepPlacement} from "../lib/model/plan/saved-counts.js";
 import {findOriginAddress} from "../operations/config/files.js";
+import {listProviderFolders} from "../operations/config/folder-scope.js";
+import {targetConfigFilesAtManagementCluster} from "../operations/selected-cluster.js";
 import {readWithErrorPrefix} from "./error-prefix.js";
 import type {CliInvocation} from "./invocation.js";
 import {withListPrices} from "./saved-plan.js";
@@ -16,11 +21,10 @@ import {withListPrices} from "./saved-plan.js";
 /** Returns a scenario with the placement of the folder that --diff or --force reads, unless the user chose another. */
 export async function keepFolderPlacement(input: ScenarioInput, call: CliInvocation): Promise<ScenarioInput> {
   const {command, files, catalog} = call;
-  const directory = command.diff ?? (command.force ? command.out : undefined);
+  const {directory, flag} = findExistingFolder(call);
   const isChosen = input.placement ?? input.hubs ?? input.keptPlacement;
   if (directory === undefined || isChosen !== undefined || listRegionNames(input).length < 2) return input;
 
-  const flag = `${command.diff ? "--diff" : "--out"} ${directory}`;
   const query = await readWithErrorPrefix(flag, () => findQuery(directory, call));
   if (!query) return input;
 
@@ -33,6 +37,27 @@ export async function keepFolderPlacement(input: ScenarioInput, call: CliInvocat
   if (kept.keptPlacement)
     files.log(`${directory}: its hubs and assignments are kept. To migrate clusters, add --placement nearest.`);
   return {...ordered, ...kept};
+}
+
+/**
+ * Returns a management cluster of the provider that an existing folder sets up, if the fleet's largest one now runs on
+ * another provider. Otherwise, it returns `undefined`.
+ */
+export async function keepFolderProvider(plan: Plan, call: CliInvocation): Promise<string | undefined> {
+  const {directory, flag} = findExistingFolder(call);
+  if (directory === undefined || !isHybridFleet(plan.scenario)) return undefined;
+
+  const variables = await readWithErrorPrefix(flag, () => call.files.readIfPresent(directory, "variables.sh"));
+  const provider = /^provider=(\S+)/m.exec(variables ?? "")?.[1];
+  const largest = targetConfigFilesAtManagementCluster(plan, plan.selectedClusterId);
+  if (provider === largest.scenario.provider) return undefined;
+  return listProviderFolders(plan).find((folder) => folder.provider === provider)?.id;
+}
+
+/** Returns the folder that --diff or --force reads, and the flag that names it. */
+function findExistingFolder({command}: CliInvocation): {directory: string | undefined; flag: string} {
+  const directory = command.diff ?? (command.force ? command.out : undefined);
+  return {directory, flag: `${command.diff ? "--diff" : "--out"} ${directory}`};
 }
 
 /** An import starts with its largest region, but the order decides the home and the management clusters' numbers. */

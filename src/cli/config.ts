@@ -14,11 +14,7 @@ import {buildExportedGrowthForecast} from "../lib/outputs/released/exported-fore
 import {type VersionsToValidateAgainst, validateFlagsAndServiceAccounts} from "../operations/config/check/check.js";
 import type {ConfigAndAlertGenerationInputs, TargetComponentVersions} from "../operations/config/context.js";
 import {diffConfigFiles, generateConfigFiles} from "../operations/config/files.js";
-import {
-  formatGeneratedConfigSummary,
-  listConfigNotices,
-  listSizingOnlyConfigNotices
-} from "../operations/config/notices.js";
+import {listConfigNotices, listSizingOnlyConfigNotices} from "../operations/config/notices.js";
 import {OPTIONAL_FILE_GROUP_NAMES} from "../operations/config/optional-files.js";
 import {generateSizingOnlyConfigFiles} from "../operations/config/sizing-overlays.js";
 import type {DeploymentConfigTables} from "../operations/config/tables.js";
@@ -41,7 +37,7 @@ import {
 } from "../operations/config/versions.js";
 import {targetConfigFilesAtManagementCluster} from "../operations/selected-cluster.js";
 import type {ParsedCommand} from "./arguments.js";
-import {keepFolderPlacement} from "./config-placement.js";
+import {keepFolderPlacement, keepFolderProvider} from "./config-placement.js";
 import {type CliEnvironment, formatJsonOutput, type PartialCommandResult} from "./environment.js";
 import {readWithErrorPrefix} from "./error-prefix.js";
 import {getExitCode} from "./exit-codes.js";
@@ -66,7 +62,7 @@ export async function runConfigCommand(call: CliInvocation): Promise<PartialComm
   const {managementCluster: requestedId} = command;
   const id =
     requestedId === undefined
-      ? undefined
+      ? await keepFolderProvider(bomPlan.ordered, call)
       : withErrorPrefix("--management-cluster", () => parseFlagChoice(ids, requestedId));
   const clusterPlan = targetConfigFilesAtManagementCluster(bomPlan.ordered, id ?? bomPlan.ordered.selectedClusterId);
 
@@ -167,7 +163,7 @@ async function writeFolder(
     notices.push({level: "note", code: "backup", message});
   }
   return {
-    output: `${formatConfigFilesWrittenReport(formatGeneratedConfigSummary(update.files, context), update.files, notices, directory)}\n`
+    output: `${formatConfigFilesWrittenReport(update.files, notices, directory, context)}\n`
   };
 }
 

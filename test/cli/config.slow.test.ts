@@ -2,7 +2,6 @@ import {describe, expect, test} from "vitest";
 import type {CliEnvironment} from "../../src/cli/environment.js";
 import type {ConfigFile} from "../../src/operations/config/config-file.js";
 import {generateConfigFiles} from "../../src/operations/config/files.js";
-import {formatGeneratedConfigSummary} from "../../src/operations/config/notices.js";
 import {commandLine} from "../support/cli-files.js";
 import {etcdVersions, kubernetesVersions} from "../support/config-context.js";
 import {pricedContextFor} from "../support/priced-context.js";
@@ -10,7 +9,7 @@ import {pricedContextFor} from "../support/priced-context.js";
 const headroom = (args: string, files: Partial<CliEnvironment> = {}) => commandLine(args, {}, files);
 
 describe("headroom config", () => {
-  test("writes the generated files to --out and lists each file once", async () => {
+  test("writes the generated files to --out and ends with the next step", async () => {
     const calls: [string, readonly ConfigFile[], boolean][] = [];
     const write: CliEnvironment["write"] = (...call) => void calls.push(call);
     const {output, over} = await headroom("config --out here --clusters 300 --etcd-version v3.5 --force", {write});
@@ -19,9 +18,9 @@ describe("headroom config", () => {
     const [readme, ...rest] = files;
     expect(calls).toEqual([["here", [readme, expect.objectContaining({path: "values.sh"}), ...rest], true]]);
     expect(over).toBe("");
-    expect(output.replaceAll("\n", " ")).toContain(formatGeneratedConfigSummary(files, context));
-    const lines = output.split("\n");
-    for (const {path} of files) expect(lines.filter((line) => line.startsWith(`${path} `))).toHaveLength(1);
+    expect(output).toContain(`Wrote ${files.length + 1} files to here.`);
+    expect(output).toMatch(/\nNext: follow the steps in here\/README\.md\.\n$/);
+    expect(output.split("\n").length).toBeLessThan(15);
   });
 
   test("--only sizing writes overlays with the priced instance types, and no scripts or variables", async () => {

@@ -1,5 +1,5 @@
 # Thanos object storage configuration. ((if region: The management clusters in ((region)) use a bucket in that region.))
-# The plan requires ((terabytes)) TB. ((if own: Do not commit the access keys.
+# The plan requires ((terabytes)) TB. ((if !keyless: Do not commit the access keys.
 # Substitute the variables with envsubst, and apply the Secret manually or from a secret store.))
 # ((if keyless: Substitute the variables with envsubst. If you use the tree from --with gitops, commit the result.))
 # ((if keyless: Thanos authenticates with the identity of its nodes. Run grant-access.sh to authorize that identity.))
@@ -32,7 +32,20 @@ stringData:
       config:
         storage_account: "${AZURE_STORAGE_ACCOUNT((suffix))}"
         container: "${OBJECT_STORE_BUCKET((suffix))}"
-  ((if own)):
+  ((if gcpWithKey)):
+    objstore.yaml: |
+      type: GCS
+      config:
+        bucket: "${OBJECT_STORE_BUCKET((suffix))}"
+        service_account: '${OBJECT_STORE_SERVICE_ACCOUNT((suffix))}'
+  ((if azureWithKey)):
+    objstore.yaml: |
+      type: AZURE
+      config:
+        storage_account: "${AZURE_STORAGE_ACCOUNT((suffix))}"
+        storage_account_key: "${OBJECT_STORE_ACCESS_KEY((suffix))}"
+        container: "${OBJECT_STORE_BUCKET((suffix))}"
+  ((if s3WithKey)):
     objstore.yaml: |
       type: S3
       config:

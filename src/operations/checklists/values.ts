@@ -17,7 +17,7 @@ import {
 import {findClusterctlRateLimit} from "../../lib/model/placement/recovery-time.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import {estimateCreationAndUpgradeTimes} from "../../lib/model/rollout/rollout.js";
-import {listMetricsSites} from "../config/monitoring/ingestion.js";
+import {listFleetMetricsSites} from "../config/monitoring/ingestion.js";
 
 /** The value of a placeholder in a checklist step. A number from the plan also has its dotted path in the plan. */
 interface StepValue {
@@ -65,7 +65,7 @@ function buildNamedValues(
     ifOwn: !scenario.managedControlPlane,
     ifManaged: scenario.managedControlPlane,
     get ifReceive() {
-      return listMetricsSites({plan, catalog}).some(({receive}) => receive);
+      return listFleetMetricsSites({plan, catalog}).some(({receive}) => receive);
     },
     maxRtt: getModelParameterRow(catalog, "stretched-rtt").value,
     regions: management.regions.map(({name}) => name),

@@ -13,6 +13,7 @@ import {
   formatShardControllerNamespace,
   hasStackedEtcd,
   isFleetTooSmallToNeedTuning,
+  listManagementClusterLocations,
   listShardNumbers,
   listWorkloadClusterNamespaces
 } from "./context.js";
@@ -105,6 +106,7 @@ function generateBackupReadme(context: ConfigAndAlertGenerationInputs, includeCo
   const params = {
     days: getModelParameterRow(context.catalog, "backup-snapshots").value,
     ...Object.fromEntries(SNAPSHOT_GRANT_CLOUDS.map((name) => [name, name === cloud])),
+    site: listManagementClusterLocations(context.plan)[0]?.id,
     usesAccessKey: !cloud,
     oci: context.plan.scenario.provider === "oci",
     compares: includeComparison,

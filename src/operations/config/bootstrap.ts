@@ -16,9 +16,9 @@ import {
   type ConfigGenerationInputs,
   findPlatformInstaller,
   formatEnvsubstPlaceholder,
+  hasSeveralManagementClusters,
   hasStackedEtcd,
-  listLargestManagementClusterBomLines,
-  listManagementClusterLocations
+  listLargestManagementClusterBomLines
 } from "./context.js";
 import {computeStackedControlPlaneFlags} from "./control-plane.js";
 import {
@@ -86,7 +86,7 @@ export function generateBootstrapFiles(context: ConfigAndAlertGenerationInputs):
     thanosSizes: splitCommonAndThanosNodePools(context).hosts.map(
       ({siteId, templateId}) => `  if [[ $1 == ${siteId} ]]; then size=${templateId}; fi`
     ),
-    severalSites: listManagementClusterLocations(plan).length > 1,
+    severalSites: hasSeveralManagementClusters(plan),
     driver: storage?.driver,
     driverName: listRequiredAddons(context).find(({addon}) => addon === "csi")?.name,
     bringsDriver: storage?.comesWithCluster,

@@ -12,6 +12,7 @@ import type {BomPlan} from "../../lib/model/plan/bom-plan.js";
 import {findLargestManagementClusterDemand, listManagementClusterDemands} from "../../lib/model/plan/hardware.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import {countPlanWorkspaces} from "../../lib/model/plan/workspaces.js";
+import {coversRegion} from "./folder-scope.js";
 import type {DeploymentConfigTables} from "./tables.js";
 
 /** The plan, data tables and component versions that configuration files are generated from. */
@@ -173,8 +174,16 @@ export interface ManagementClusterLocation {
   clusters: number;
 }
 
-/** Returns each management cluster with its region and output directory. */
-export function listManagementClusterLocations(plan: Pick<Plan, "demand">): ManagementClusterLocation[] {
+/** Returns each management cluster that the folder sets up, with its region and output directory. */
+export const listManagementClusterLocations = (plan: Pick<Plan, "demand" | "scenario">): ManagementClusterLocation[] =>
+  listFleetLocations(plan).filter(({region}) => coversRegion(region, plan));
+
+/** Returns whether the fleet has several management clusters, so that scripts need the name of one. */
+export const hasSeveralManagementClusters = (plan: Pick<Plan, "demand">): boolean =>
+  listManagementClusterDemands(plan).length > 1;
+
+/** Returns every management cluster of the fleet, including those of other providers. */
+export function listFleetLocations(plan: Pick<Plan, "demand">): ManagementClusterLocation[] {
   const regions = [...new Set(listManagementClusterDemands(plan).map(({region}) => region))];
   const regionSlugs = new Map(toUniqueSlugs(regions).map((name, index) => [regions[index], name]));
   return listManagementClusterDemands(plan).map(({id, region, clusters}) => {
@@ -236,7 +245,8 @@ export const ETCD_METRICS_FILE_NAME = "etcd-metrics.yaml";
 
 export function hasStackedEtcd({plan}: Pick<ConfigGenerationInputs, "plan">): boolean {
   return (
-    !plan.scenario.managedControlPlane && plan.bill.some(({role, hostsEtcd}) => role === "control-plane" && hostsEtcd)
+    !plan.scenario.managedControlPlane &&
+    plan.bill.some(({role, region, hostsEtcd}) => role === "control-plane" && hostsEtcd && coversRegion(region, plan))
   );
 }
 

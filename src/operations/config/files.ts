@@ -48,6 +48,7 @@ import {generatePlatformPodMemoryLimitScript} from "./controllers/memory-limits.
 import {generateClusterctlMetadataOverride} from "./controllers/metadata-override.js";
 import {listControllersWithPlannedSettings} from "./controllers/settings.js";
 import {generateGitOpsSyncManifest, generateGitOpsTree} from "./gitops.js";
+import {usesKeylessObjectStoreAuth} from "./monitoring/object-store.js";
 import {
   generateCommonManagementClusterManifests,
   generateMonitorAlertAndDashboardFiles,
@@ -56,7 +57,7 @@ import {
 } from "./monitoring/objects.js";
 import {generateEtcdScrapeConfigs, generatePrometheusManifests} from "./monitoring/prometheus.js";
 import {generateRemoteWriteFiles} from "./monitoring/remote-write.js";
-import {generateThanosFiles, generateThanosKustomizeTree, usesKeylessObjectStoreAuth} from "./monitoring/thanos.js";
+import {generateThanosFiles, generateThanosKustomizeTree} from "./monitoring/thanos.js";
 import {OPTIONAL_FILE_GROUPS, type OptionalFileGroupName} from "./optional-files.js";
 import {generateArgoCdHelmValues} from "./platform/argo-cd.js";
 import {generatePlatformChartFiles} from "./platform/charts.js";

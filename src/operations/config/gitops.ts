@@ -9,14 +9,15 @@ import {
   type ConfigAndAlertGenerationInputs,
   ETCD_METRICS_FILE_NAME,
   hasExternalEtcd,
+  hasSeveralManagementClusters,
   listManagementClusterLocations,
   listWorkloadClusterNamespaces,
   MANAGEMENT_CLUSTER_PROMETHEUS_LABEL
 } from "./context.js";
 import type {MetricsBucket, MetricsSite} from "./monitoring/ingestion.js";
-import {listMetricsBuckets, listMetricsSites} from "./monitoring/ingestion.js";
+import {listMetricsSites, listUsedBuckets} from "./monitoring/ingestion.js";
+import {formatObjectStoreFolder} from "./monitoring/object-store.js";
 import {RECEIVE_FILE_NAME} from "./monitoring/receive.js";
-import {formatObjectStoreFolder} from "./monitoring/thanos.js";
 import {createKustomizationFile, renderManifestFile} from "./template-renderer.js";
 import {GIT_REPOSITORY_URL_VARIABLE} from "./user-values/address-names.js";
 
@@ -27,9 +28,8 @@ import {GIT_REPOSITORY_URL_VARIABLE} from "./user-values/address-names.js";
  *   cluster, so a lone management cluster is addressed as "in-cluster".
  */
 function argoFiles(context: ConfigAndAlertGenerationInputs, hasTree: boolean): ConfigFile[] {
-  const allSites = listManagementClusterLocations(context.plan);
-  const isInCluster = !hasTree && allSites.length === 1;
-  const sites = allSites.map(({id, regionSlug, path}) => ({
+  const isInCluster = !hasTree && !hasSeveralManagementClusters(context.plan);
+  const sites = listManagementClusterLocations(context.plan).map(({id, regionSlug, path}) => ({
     name: isInCluster ? "in-cluster" : id,
     region: regionSlug,
     path
@@ -48,8 +48,9 @@ function argoFiles(context: ConfigAndAlertGenerationInputs, hasTree: boolean): C
  * @param includeObjectStore whether to include the object store Secret, which is safe only if it contains no keys
  */
 export function generateGitOpsTree(context: ConfigAndAlertGenerationInputs, includeObjectStore: boolean): ConfigFile[] {
-  const buckets = includeObjectStore ? listMetricsBuckets(context) : [];
-  const shared = ["../priority", "../monitoring", ...(buckets.length === 1 ? ["../object-store"] : [])];
+  const buckets = includeObjectStore ? listUsedBuckets(context) : [];
+  const sharesBucket = buckets.length === 1 && !buckets[0]?.slug;
+  const shared = ["../priority", "../monitoring", ...(sharesBucket ? ["../object-store"] : [])];
   return [
     ...argoFiles(context, true),
     createKustomizationFile(
@@ -58,7 +59,7 @@ export function generateGitOpsTree(context: ConfigAndAlertGenerationInputs, incl
       "API Priority and Fairness settings for Cluster API."
     ),
     createKustomizationFile("policies", {resources: shared}, "Resources that apply to every management cluster."),
-    ...listMetricsSites(context).flatMap((site) => siteFiles(site, buckets.length > 1 ? buckets : [], context))
+    ...listMetricsSites(context).flatMap((site) => siteFiles(site, sharesBucket ? [] : buckets, context))
   ];
 }
 

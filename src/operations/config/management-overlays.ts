@@ -25,10 +25,10 @@ import {
   type ConfigAndAlertGenerationInputs,
   type ConfigGenerationInputs,
   formatEnvsubstPlaceholder,
-  listManagementClusterLocations
+  hasSeveralManagementClusters
 } from "./context.js";
 import {buildKubeadmExtraArgs, computeStackedControlPlaneFlags} from "./control-plane.js";
-import {listMetricsBuckets} from "./monitoring/ingestion.js";
+import {listHostedBuckets} from "./monitoring/ingestion.js";
 import {
   buildPoolMachineTemplateFields,
   doesPriceBookMatchProvider,
@@ -60,8 +60,8 @@ export function splitCommonAndThanosNodePools(context: ConfigGenerationInputs): 
   hosts: ThanosHost[];
 } {
   const pools = listNodePools(context).filter(isWorkerPool);
-  if (listManagementClusterLocations(context.plan).length === 1) return {common: pools, hosts: []};
-  const hosts = listMetricsBuckets(context).map(({region, slug, sites}) => ({
+  if (!hasSeveralManagementClusters(context.plan)) return {common: pools, hosts: []};
+  const hosts = listHostedBuckets(context).map(({region, slug, sites}) => ({
     siteId: sites[0]?.id ?? "",
     templateId: `${MANAGEMENT_CLUSTER_TEMPLATE_ID}-thanos${slug && `-${slug}`}`,
     pools: pools.filter((pool) => isThanosPool(pool) && pool.region === region)

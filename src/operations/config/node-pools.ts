@@ -11,6 +11,7 @@ import {findPrometheusNodeRole} from "../../lib/model/nodes/pool-pods.js";
 import {buildMachineTemplateSizeFields} from "./clusters/machine-sizes.js";
 import {getSystemDiskSizeParameter, resolveInfrastructureProviderTemplates} from "./clusters/templates.js";
 import {type ConfigGenerationInputs, findPlatformInstaller, listLargestManagementClusterBomLines} from "./context.js";
+import {coversRegion} from "./folder-scope.js";
 import {listMetricsSites} from "./monitoring/ingestion.js";
 import {countZones} from "./monitoring/zones.js";
 import {renderObjectsIfTemplateExists} from "./template-renderer.js";
@@ -52,7 +53,7 @@ export const isWorkerPool = ({role}: Pick<NodePool, "role">): boolean => role !=
 export const hasWorkerNodes = (context: ConfigGenerationInputs): boolean =>
   context.plan.scenario.managedControlPlane || listLargestManagementClusterBomLines(context).some(isWorkerPool);
 
-/** Returns one pool for each BOM line of the management cluster, followed by the pools for Thanos. */
+/** Returns one pool for each BOM line of the management cluster, followed by its provider's pools for Thanos. */
 export function listNodePools(context: ConfigGenerationInputs): NodePool[] {
   const {bill, scenario, selectedClusterId} = context.plan;
   const lines = listLargestManagementClusterBomLines(context).filter(
@@ -63,7 +64,7 @@ export function listNodePools(context: ConfigGenerationInputs): NodePool[] {
   // The scaling guide lists Prometheus as instances. Its Thanos sidecar runs in the same pod, so it gets no pool.
   const isService = (line: PlanBomLine) =>
     line.managementCluster === null
-      ? isThanosPool(line)
+      ? isThanosPool(line) && coversRegion(line.region, context.plan)
       : line.role === "prometheus" && line.managementCluster === selectedClusterId;
   const services = bill.filter((line) => isService(line) && line.vcpu.plan > 0 && !isPod(line));
 

@@ -6,21 +6,21 @@ import {formatMessage} from "../../lib/inputs/catalog/messages.js";
 import {compareVersions} from "../../lib/inputs/catalog/versions.js";
 import {getProviderControllerId, getProviderMetadata} from "../../lib/inputs/catalog/vocabulary.js";
 import {listFleetProviders} from "../../lib/inputs/scenario/region-providers.js";
-import {listManagementClusterDemands} from "../../lib/model/plan/hardware.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
-import {prependInfeasibilityReason} from "../../lib/notices/headline.js";
 import {checkDownsampling} from "../../lib/notices/metrics-history.js";
-import {listNotices} from "../../lib/notices/plan-notices.js";
 import {allowsCompactClusters} from "../../lib/notices/topology-notices.js";
+import {buildVersionNotices} from "../../lib/notices/version-notices.js";
 import {findManagementClusterReplicaCounts} from "./bootstrap.js";
 import {findNetworkRangeOverlay, usesPrivateNetwork} from "./clusters/manifest-overlays.js";
 import type {ConfigFile, ConfigSettingWithRationale} from "./config-file.js";
 import {
   type ConfigGenerationInputs,
   listLargestManagementClusterBomLines,
+  listManagementClusterLocations,
   type TargetComponentVersions
 } from "./context.js";
 import {findExceededSyncPeriodLimit} from "./controllers/settings.js";
+import {listOtherFolders} from "./folder-scope.js";
 import {listTiersOmittedByInstaller} from "./installer-pools.js";
 import {listZoneNumbers, supportsZones} from "./node-pools.js";
 import {buildPodLimitParams} from "./pod-limit.js";
@@ -49,6 +49,7 @@ export function listConfigNotices(context: ConfigGenerationInputs): ConfigNotice
   const {hasMachineBased: hasSelfManaged, hasHostedOrManaged: hasHosted} = detectWorkloadControlPlaneTypes(scenario);
   const controlPlaneProvider = findHostedControlPlaneProvider(context);
   const {name, isUnknown} = getProviderMetadata(scenario.provider);
+  const siteCount = listManagementClusterLocations(plan).length;
 
   const notices = renderKubernetesObjectsByTemplateId(tables, "notices", {
     ...scenario,
@@ -66,7 +67,7 @@ export function listConfigNotices(context: ConfigGenerationInputs): ConfigNotice
     syncLimits: managers.flatMap((controller) =>
       [findExceededSyncPeriodLimit(controller, context) ?? []].flat().map((limit) => ({...controller.row, ...limit}))
     ),
-    several: listManagementClusterDemands(plan).length > 1 && formatNumber(listManagementClusterDemands(plan).length),
+    several: siteCount > 1 && formatNumber(siteCount),
     largest: plan.selectedClusterId,
     hasPools: needsClusterTemplates(context) && plan.demand.managementClusters.some(({pools}) => pools),
     hasOwn: hasSelfManaged,
@@ -82,16 +83,15 @@ export function listConfigNotices(context: ConfigGenerationInputs): ConfigNotice
 }
 
 /** Names the providers of a hybrid fleet that the generated files do not cover. */
-function listOtherProviderNotices({
-  plan: {scenario, selectedClusterId},
-  catalog
-}: ConfigGenerationInputs): ConfigNotice[] {
+function listOtherProviderNotices({plan, catalog}: ConfigGenerationInputs): ConfigNotice[] {
+  const {scenario} = plan;
   const [provider, ...others] = listFleetProviders(scenario).map((id) => getProviderMetadata(id).name);
   if (!others.length) return [];
   const message = formatMessage(catalog, `hybrid-config/${scenario.hybridManagement}`, {
-    id: selectedClusterId,
+    ids: listManagementClusterLocations(plan).map(({id}) => id),
     provider,
-    others
+    others,
+    folders: listOtherFolders(plan).map(({name, id}) => `--management-cluster ${id} for ${name}`)
   });
   return [{level: scenario.hybridManagement === "hub" ? "warning" : "note", code: "other-providers", message}];
 }
@@ -124,7 +124,7 @@ function buildTopologyParams(context: ConfigGenerationInputs): ManifestTemplateP
   };
 }
 
-function buildVersionParams({plan, tables, versions}: ConfigGenerationInputs): ManifestTemplateParams {
+function buildVersionParams({plan, catalog, tables, versions}: ConfigGenerationInputs): ManifestTemplateParams {
   const {managementFrom, managementTo, laterTo, ...support} = getClusterApiSupportWindow(tables, versions.capi);
   const {kubernetes} = versions;
   const newest = laterTo ?? managementTo;
@@ -138,7 +138,7 @@ function buildVersionParams({plan, tables, versions}: ConfigGenerationInputs): M
     ended: support.ended && formatLongDate(support.ended),
     tested: `${managementFrom} to ${newest}`,
     isUntested: compareVersions(kubernetes, managementFrom) < 0 || compareVersions(kubernetes, newest) > 0,
-    pairs: listNotices(plan)
+    pairs: buildVersionNotices(plan.scenario, catalog)
       .filter(({code}) => code === "untested-versions")
       .map(({level, message}) => ({message, level: level === "warning" ? level : "note"})),
     otherEtcd:
@@ -151,22 +151,6 @@ function buildVersionParams({plan, tables, versions}: ConfigGenerationInputs): M
         .map((row) => ({...row, name: names[component]}))
     )
   };
-}
-
-/**
- * Returns the introduction to a set of generated files. It points to their README and says how many defaults they
- * override. If the plan is infeasible, the reason comes first.
- */
-export function formatGeneratedConfigSummary(
-  files: readonly ConfigFile[],
-  {plan, versions, catalog}: ConfigGenerationInputs
-): string {
-  const instruction = "Follow the steps in README.md.";
-  return prependInfeasibilityReason(
-    plan,
-    `${instruction} ${formatOverriddenSettingsSummary(files, versions, plan)}`,
-    catalog
-  );
 }
 
 /** Formats a summary of how many settings the files override, and which component versions they target. */

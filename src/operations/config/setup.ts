@@ -27,6 +27,7 @@ import {
   findPlatformInstaller,
   findPlatformSetupInstructions,
   hasExternalEtcd,
+  hasSeveralManagementClusters,
   listManagementClusterLocations,
   listWorkloadClusterNamespaces,
   listWorkspaces
@@ -43,6 +44,7 @@ import {listControllersWithPlannedSettings} from "./controllers/settings.js";
 import {formatInstallerNodePools, formatInstallerPodLimit} from "./installer-pools.js";
 import {formatBucketVariableSuffix, listMetricsBuckets} from "./monitoring/ingestion.js";
 import {HEADROOM_MANAGED_PROMETHEUS_LABEL} from "./monitoring/objects.js";
+import {findAuthorityFolder} from "./monitoring/thanos.js";
 import {formatZoneVariableName, hasWorkerNodes, listZoneNumbers} from "./node-pools.js";
 import type {OptionalFileGroupName} from "./optional-files.js";
 import {generateArgoCdHelmValues} from "./platform/argo-cd.js";
@@ -109,7 +111,7 @@ function upScript(context: ConfigAndAlertGenerationInputs): ConfigFile {
   const accounts = managers.flatMap((controller) =>
     controller.manager === "infrastructure" ? listControllerServiceAccounts(controller, context) : []
   );
-  const severalSites = listManagementClusterLocations(plan).length > 1;
+  const severalSites = hasSeveralManagementClusters(plan);
   const charts = listPlatformHelmCharts(context);
 
   const params = {
@@ -131,6 +133,7 @@ function upScript(context: ConfigAndAlertGenerationInputs): ConfigFile {
     hasOwnEtcd: hasExternalEtcd(context),
     hasLoadBalancers: usesThanos(plan),
     hasMetricsScript: usesThanos(plan),
+    authorityFolder: findAuthorityFolder(context),
     tools: tools.join(" "),
     accounts: accounts.map(({namespace, name}) => `${namespace}:${name}`).join(" "),
     hostOperator: bareMetalOperator && `${bareMetalOperator.namespace} wait deployment ${bareMetalOperator.deployment}`,

@@ -1,11 +1,14 @@
 // Formats the terminal output of `headroom config`: the written files, a folder diff, and a flag validation.
 
-import {joinParagraphs, upperFirst} from "../../lib/common/text/format.js";
+import {formatCount, joinParagraphs, upperFirst} from "../../lib/common/text/format.js";
 import {formatTerminalTable, wrapText} from "../../lib/common/text/terminal.js";
+import {prependInfeasibilityReason} from "../../lib/notices/headline.js";
 import {type FlagValidationResult, formatFlagValidationCoverage} from "./check/check.js";
 import type {ConfigFile} from "./config-file.js";
+import type {ConfigGenerationInputs} from "./context.js";
 import type {ConfigFileChange} from "./files.js";
-import type {ConfigNotice} from "./notices.js";
+import {listOtherFolders} from "./folder-scope.js";
+import {type ConfigNotice, formatOverriddenSettingsSummary} from "./notices.js";
 
 function formatNotices(notices: readonly ConfigNotice[]): string {
   return notices
@@ -13,22 +16,23 @@ function formatNotices(notices: readonly ConfigNotice[]): string {
     .join("\n");
 }
 
-/**
- * Formats the report of `config --out`: a summary, a table of the files written to `directory`, and any warnings or
- * notes.
- */
+/** Formats the report of `config --out`: a summary, any warnings or notes, and the next step. */
 export function formatConfigFilesWrittenReport(
-  headline: string,
   files: readonly ConfigFile[],
   notices: readonly ConfigNotice[],
-  directory: string
+  directory: string,
+  {plan, versions, catalog}: ConfigGenerationInputs
 ): string {
-  const rows = files.map(({path, values, about}) => {
-    const changedCount = values.filter(({isDefault}) => !isDefault).length;
-    return [path, String(changedCount), String(values.length - changedCount), firstSentence(about)];
-  });
-  const table = formatTerminalTable(["FILE", "CHANGED\nSETTINGS", "DEFAULT\nSETTINGS", "DESCRIPTION"], rows);
-  return joinParagraphs(`${wrapText(headline)}\nFiles written to ${directory}:`, table, formatNotices(notices));
+  const summary = `Wrote ${formatCount(files.length, "files")} to ${directory}. ${formatOverriddenSettingsSummary(files, versions, plan)}`;
+  const others = listOtherFolders(plan).map(
+    ({name, id}) => `For ${name}, run this command again with --management-cluster ${id} and another --out directory.`
+  );
+  const next = [`Next: follow the steps in ${directory.replace(/\/$/, "")}/README.md.`, ...others];
+  return joinParagraphs(
+    wrapText(prependInfeasibilityReason(plan, summary, catalog)),
+    formatNotices(others.length ? notices.filter(({code}) => code !== "other-providers") : notices),
+    next.map((step) => wrapText(step)).join("\n")
+  );
 }
 
 /** Formats the report of `config --diff`: each file that would change, with its changed lines. */
@@ -61,8 +65,4 @@ export function formatFlagValidationReport(checked: FlagValidationResult): strin
       .join("\n"),
     formatTerminalTable(["LINE", "NAME", "PROBLEM", "REPLACEMENT", "DETAILS"], rows)
   );
-}
-
-function firstSentence(text: string): string {
-  return /^.*?[.](?=\s+[A-Z]|$)/.exec(text)?.[0] ?? text;
 }

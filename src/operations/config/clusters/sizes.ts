@@ -7,6 +7,7 @@ import {mergeRows} from "../../../lib/inputs/scenario/fleet/rows.js";
 import type {Plan} from "../../../lib/model/plan/plan.js";
 import type {ConfigSettingWithRationale} from "../config-file.js";
 import {type ConfigGenerationInputs, toUniqueSlugs} from "../context.js";
+import {coversRegion} from "../folder-scope.js";
 import {findHostedControlPlaneProvider} from "../providers.js";
 
 /** The control plane and worker replica counts of a cluster that Headroom generates a template for. */
@@ -31,8 +32,8 @@ export const CLUSTER_CLASS_FILE_NAME = "cluster-class";
 export const MANAGEMENT_CLUSTER_TEMPLATE_ID = "management-cluster";
 
 /**
- * Returns the replica counts of each cluster profile (a group of workload clusters of the same size). If the scenario
- * has no profiles, returns those of the average cluster.
+ * Returns the replica counts of each cluster profile (a group of workload clusters of the same size) on the folder's
+ * provider. If the scenario has no profiles, returns those of the average cluster.
  */
 export function listWorkloadClusterSizes({scenario}: Pick<Plan, "scenario">): ClusterReplicaCounts[] {
   const {clusters, machines, controlPlaneMachines, machineDeployments} = scenario;
@@ -42,8 +43,11 @@ export function listWorkloadClusterSizes({scenario}: Pick<Plan, "scenario">): Cl
     classes.map(({name}) => name),
     [CLUSTER_CLASS_FILE_NAME, MANAGEMENT_CLUSTER_TEMPLATE_ID]
   );
+  const covered = scenario.classes.filter(({region}) => !region || coversRegion(region, {scenario}));
   if (classes.length)
-    return classes.map((clusterProfile, index) => {
+    return classes.flatMap((clusterProfile, index) => {
+      // A hub can be on a provider that has no workload clusters.
+      if (covered.length && !covered.some(({name}) => name === clusterProfile.name)) return [];
       const title = `a workload cluster in the ${clusterProfile.name} profile`;
       const why = `From the cluster profile ${clusterProfile.name}`;
       return buildSize({id: ids[index] ?? "", title, profile: clusterProfile.name, why}, clusterProfile);

@@ -13,6 +13,7 @@ import {
   type ConfigGenerationInputs,
   formatEnvsubstPlaceholder
 } from "../context.js";
+import {countCoveredFleet} from "../folder-scope.js";
 import {CENTRAL_METRICS_OPT_IN_LABELS} from "../monitoring/remote-write.js";
 import {isAnyClusterCreatedByClusterApi} from "../providers.js";
 import type {ProviderCrdKindsByVersionRow} from "../table-schemas.js";
@@ -72,7 +73,7 @@ export function resolveInfrastructureProviderTemplates(
     version: providerVersion(row),
     api: api.version,
     apiVersion: row.apiVersion,
-    machines: formatNumber(plan.scenario.machines),
+    machines: formatNumber(countCoveredFleet(plan).machines),
     ...groupPortsByTrafficKind(context),
     diskGB: Math.max(getSystemDiskSizeParameter(catalog).value, template.minDiskGB ?? 0),
     clusterNameArgument: api.isV1beta2 ? "2/value" : "cluster-name"

@@ -22,7 +22,8 @@ import type {ReceiveComponent} from "../../../lib/model/tiers/observability/rece
 import {sizeReceivePods} from "../../../lib/model/tiers/observability/receive-pods.js";
 import {runsReceive} from "../../../lib/model/tiers/observability/thanos-receive.js";
 import type {ConfigGenerationInputs, ManagementClusterLocation} from "../context.js";
-import {listManagementClusterLocations} from "../context.js";
+import {listFleetLocations} from "../context.js";
+import {coversRegion} from "../folder-scope.js";
 import {countZones, hasZoneAwareIngesters, routesWithinZone} from "./zones.js";
 
 type Inputs = Pick<ConfigGenerationInputs, "plan" | "catalog">;
@@ -51,11 +52,16 @@ export interface MetricsSite extends ManagementClusterLocation {
 /** The share of a dedicated node's memory that one pod can use. The rest is for the system. */
 export const USABLE_NODE_MEMORY = 0.9;
 
-export const listMetricsSites = (context: Inputs): MetricsSite[] => describeSites(context.plan, context.catalog);
+/** Lists the management clusters that the folder sets up. */
+export const listMetricsSites = ({plan, catalog}: Inputs): MetricsSite[] =>
+  describeSites(plan, catalog).filter(({region}) => coversRegion(region, plan));
+
+/** Lists the management clusters of every provider. */
+export const listFleetMetricsSites = ({plan, catalog}: Inputs): MetricsSite[] => describeSites(plan, catalog);
 
 const describeSites = memoize((plan: Inputs["plan"], catalog: Inputs["catalog"]): MetricsSite[] => {
   const demands = listManagementClusterDemands(plan);
-  return listManagementClusterLocations(plan).map((site, index) => {
+  return listFleetLocations(plan).map((site, index) => {
     const demand = demands[index] as ManagementClusterDemand;
     const pool = plan.bill.find(
       ({role, managementCluster}) => role === "observability" && managementCluster === site.id
@@ -169,13 +175,21 @@ export interface MetricsBucket {
 export function listMetricsBuckets(context: Inputs): MetricsBucket[] {
   const hasOwnBucket = (name: string) =>
     context.plan.bill.some(({role, region}) => role === "object-storage" && region === name);
-  const byRegion = group(listMetricsSites(context), ({region}) => (hasOwnBucket(region) ? region : GLOBAL_REGION));
+  const byRegion = group(listFleetMetricsSites(context), ({region}) => (hasOwnBucket(region) ? region : GLOBAL_REGION));
   const regional = [...byRegion].filter(([region]) => region !== GLOBAL_REGION);
   return [
     {region: GLOBAL_REGION, slug: "", sites: byRegion.get(GLOBAL_REGION) ?? []},
     ...regional.map(([region, sites]) => ({region, slug: sites[0]?.regionSlug ?? "", sites}))
   ];
 }
+
+/** Lists the buckets that the folder's management clusters upload to. */
+export const listUsedBuckets = (context: Inputs): MetricsBucket[] =>
+  listMetricsBuckets(context).filter(({sites}) => sites.some(({region}) => coversRegion(region, context.plan)));
+
+/** Lists the buckets whose Thanos components run on one of the folder's management clusters. */
+export const listHostedBuckets = (context: Inputs): MetricsBucket[] =>
+  listMetricsBuckets(context).filter(({region}) => coversRegion(region, context.plan));
 
 /** Returns the suffix of a bucket's shell variables, as in OBJECT_STORE_BUCKET_EU. */
 export const formatBucketVariableSuffix = ({slug}: MetricsBucket): string =>

@@ -1,20 +1,24 @@
-// Assembles the files for centralized metrics: the Thanos manifests, their scripts and the object store Secrets.
+// Assembles the files for centralized metrics: the Thanos manifests, their scripts and the files for the buckets.
 
 import {getProviderMetadata} from "../../../lib/inputs/catalog/vocabulary.js";
+import {GLOBAL_REGION} from "../../../lib/inputs/scenario/parse.js";
+import {getRegionProvider} from "../../../lib/inputs/scenario/region-providers.js";
 import {usesThanos} from "../../../lib/model/fleet/size-fleet.js";
 import {type ConfigFile, joinYamlFiles} from "../config-file.js";
 import type {ConfigAndAlertGenerationInputs} from "../context.js";
+import {coversRegion} from "../folder-scope.js";
 import {renderManifestFile, renderScriptFile} from "../template-renderer.js";
 import {resolveCapiObjectApiVersion} from "../versions.js";
 import {hasIngesterGroups} from "./ingester-groups.js";
-import type {MetricsBucket, MetricsSite} from "./ingestion.js";
+import type {MetricsSite} from "./ingestion.js";
 import {
-  formatBucketVariableSuffix,
   formatThanosManifestPath,
   listExposedServiceSuffixes,
-  listMetricsBuckets,
-  listMetricsSites
+  listHostedBuckets,
+  listMetricsSites,
+  listUsedBuckets
 } from "./ingestion.js";
+import {formatObjectStoreFolder, generateObjectStoreFiles} from "./object-store.js";
 import {generateReceiveFiles, generateWorkloadAlerts} from "./receive.js";
 import {generateBucketComponents} from "./thanos-global.js";
 import {renderThanosFlags} from "./thanos-workload.js";
@@ -22,8 +26,7 @@ import {renderThanosFlags} from "./thanos-workload.js";
 /** Generates a manifest and a Secret per bucket, Thanos Receive where it is needed, and the scripts that apply them. */
 export function generateThanosFiles(context: ConfigAndAlertGenerationInputs): ConfigFile[] {
   if (!usesThanos(context.plan)) return [];
-  const buckets = listMetricsBuckets(context);
-  const manifests = buckets.map((bucket) => {
+  const manifests = listHostedBuckets(context).map((bucket) => {
     const path = formatThanosManifestPath(bucket);
     const about = `Thanos Query, Query Frontend, Store Gateway and Compactor for ${bucket.slug ? `the metrics that stay in ${bucket.region}` : "the whole fleet"}. Set the addresses of other clusters with THANOS_SIDECARS_* in values.sh. Run ./apply-thanos.sh ${path} against management cluster ${bucket.sites[0]?.id} only.`;
     return joinYamlFiles(path, about, generateBucketComponents(bucket, context));
@@ -31,15 +34,14 @@ export function generateThanosFiles(context: ConfigAndAlertGenerationInputs): Co
   return [
     ...manifests,
     ...generateReceiveFiles(context),
-    generateSetupScript(buckets, context),
+    generateSetupScript(context),
     renderScriptFile("apply-thanos.sh", context),
-    ...buckets.map((bucket) => generateObjectStoreSecret(bucket, context)),
-    ...generateBucketAccessScript(buckets, context),
-    ...(getObjectStoreConditions(context).aws ? [renderScriptFile("object-store/create-endpoint.sh", context)] : [])
+    ...generateObjectStoreFiles(context)
   ];
 }
 
-function generateSetupScript(buckets: readonly MetricsBucket[], context: ConfigAndAlertGenerationInputs): ConfigFile {
+function generateSetupScript(context: ConfigAndAlertGenerationInputs): ConfigFile {
+  const regional = listUsedBuckets(context).filter(({slug}) => slug);
   const sites = listMetricsSites(context);
   const hasReceive = sites.some(({receive}) => receive);
   const toPattern = (some: readonly MetricsSite[]) => some.map(({path}) => path).join(" | ");
@@ -48,33 +50,21 @@ function generateSetupScript(buckets: readonly MetricsBucket[], context: ConfigA
     hasReceive,
     hasHostGroups: hasIngesterGroups("group", context),
     smallSites: hasReceive && toPattern(sites.filter(({receive}) => !receive)),
-    hasResidency: buckets.length > 1,
-    regionalSecrets: buckets
-      .slice(1)
-      .map((bucket) => `  ${toPattern(bucket.sites)}) secret=${formatObjectStoreFolder(bucket)}/secret.yaml ;;`)
+    hasResidency: regional.length > 0,
+    regionalSecrets: regional.map(
+      (bucket) => `  ${toPattern(bucket.sites)}) secret=${formatObjectStoreFolder(bucket)}/secret.yaml ;;`
+    )
   };
   return renderScriptFile("metrics.sh", context, {params});
 }
 
-export const formatObjectStoreFolder = ({slug}: MetricsBucket): string => `object-store${slug && `-${slug}`}`;
-
-/** Generates the Secret of a bucket. Every management cluster needs one, because each uploads its blocks. */
-function generateObjectStoreSecret(bucket: MetricsBucket, context: ConfigAndAlertGenerationInputs): ConfigFile {
-  const {bill, demand} = context.plan;
-  const line = bill.find(
-    ({role, region, basis}) => role === "object-storage" && region === bucket.region && basis === "demand"
-  );
-  return renderManifestFile("object-store/secret.yaml", context, {
-    path: `${formatObjectStoreFolder(bucket)}/secret.yaml`,
-    params: {
-      terabytes: Number((line?.objectTB?.plan ?? demand.fleet.objectStorageTB.likely).toPrecision(3)),
-      region: bucket.slug,
-      suffix: formatBucketVariableSuffix(bucket),
-      own: !usesKeylessObjectStoreAuth(context),
-      keyless: usesKeylessObjectStoreAuth(context),
-      ...getObjectStoreConditions(context)
-    }
-  });
+/**
+ * Returns the name of the provider whose folder creates the certificate authority that the fleet's querier trusts. It is
+ * `undefined` if this folder does.
+ */
+export function findAuthorityFolder({plan}: ConfigAndAlertGenerationInputs): string | undefined {
+  if (!usesThanos(plan) || coversRegion(GLOBAL_REGION, plan)) return undefined;
+  return getProviderMetadata(getRegionProvider(GLOBAL_REGION, plan.scenario)).name;
 }
 
 /** Generates the Thanos monitor and alerts. Every management cluster needs them, because each one runs sidecars. */
@@ -83,41 +73,24 @@ export function generateThanosMonitorAndAlerts(context: ConfigAndAlertGeneration
   return ["monitor", "alerts"].map((name) => renderManifestFile(`monitoring/thanos-${name}.yaml`, context));
 }
 
-function generateBucketAccessScript(
-  buckets: readonly MetricsBucket[],
-  context: ConfigAndAlertGenerationInputs
-): ConfigFile[] {
-  if (!usesKeylessObjectStoreAuth(context)) return [];
-  const conditions = getObjectStoreConditions(context);
-  const variables = ["OBJECT_STORE_BUCKET", ...(conditions.azure ? ["AZURE_STORAGE_ACCOUNT"] : [])];
-  const regionalBuckets = buckets.slice(1).map((bucket) => {
-    const assignments = variables.map((name) => `${name}=$${name}${formatBucketVariableSuffix(bucket)}`);
-    return `  ${bucket.sites.map(({id}) => id).join(" | ")}) ${assignments.join(" ")} ;;`;
-  });
-  const params = {...conditions, hasResidency: buckets.length > 1, regionalBuckets};
-  return [renderScriptFile("object-store/grant-access.sh", context, {params})];
-}
-
-function getObjectStoreConditions({plan}: ConfigAndAlertGenerationInputs): Record<string, boolean> {
-  const {objectStore} = getProviderMetadata(plan.scenario.provider);
-  return Object.fromEntries(objectStores.map((store) => [store, store === objectStore]));
-}
-
 /** Generates the Thanos manifests for the GitOps tree, with each component of the global tier in a separate file. */
 export function generateThanosKustomizeTree(context: ConfigAndAlertGenerationInputs): ConfigFile[] {
   if (!usesThanos(context.plan)) return [];
-  const buckets = listMetricsBuckets(context);
-  const global = buckets[0] as MetricsBucket;
+  const global = listHostedBuckets(context).find(({slug}) => !slug);
   return [
     ...listMetricsSites(context).map((site) => generateThanosSidecarServices(site, context)),
-    ...buckets.map((bucket) =>
+    ...listUsedBuckets(context).map((bucket) =>
       renderManifestFile("object-store/kustomization.yaml", context, {
         path: `${formatObjectStoreFolder(bucket)}/kustomization.yaml`
       })
     ),
     renderScriptFile("thanos/start-sidecar.sh", context, {values: renderThanosFlags("sidecar", context)}),
-    ...generateBucketComponents(global, context),
-    renderManifestFile("thanos/kustomization.yaml", context, {params: {host: global.sites[0]?.id}})
+    ...(global
+      ? [
+          ...generateBucketComponents(global, context),
+          renderManifestFile("thanos/kustomization.yaml", context, {params: {host: global.sites[0]?.id}})
+        ]
+      : [])
   ];
 }
 
@@ -133,9 +106,3 @@ export function generateThanosSidecarServices(site: MetricsSite, context: Config
     ...(!receive && context.plan.scenario.centraliseMetrics ? [generateWorkloadAlerts(site, context)] : [])
   ]);
 }
-
-const objectStores = ["aws", "gcp", "azure"] as const;
-
-/** Returns whether the object store needs no access keys, so that its Secret is safe to commit to Git. */
-export const usesKeylessObjectStoreAuth = ({plan}: Pick<ConfigAndAlertGenerationInputs, "plan">): boolean =>
-  getProviderMetadata(plan.scenario.provider).objectStore !== undefined;

@@ -168,7 +168,8 @@ function isFilledIn({path, text}: ConfigFile, read: OutputFileReader): boolean {
   return false;
 }
 
-const hasStoredKey = (secret = ""): boolean => /^ *(?:access|secret)_key: (?!"?\$\{)/m.test(secret);
+const hasStoredKey = (secret = ""): boolean =>
+  /^ *(?:(?:access|secret|storage_account)_key|service_account): (?!["']?\$\{)/m.test(secret);
 
 /**
  * Strips comments, whitespace and list syntax from YAML, so that files from different Headroom versions can be
