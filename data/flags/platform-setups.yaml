@@ -30,6 +30,7 @@
   asks: &nkp-variables [CSI_STORAGE_CONTAINER, MANAGEMENT_CLUSTER_NAME, MANAGEMENT_ENDPOINT_IP, MANAGEMENT_LOAD_BALANCER_RANGE, NKP_IMAGE, NUTANIX_ENDPOINT, NUTANIX_PASSWORD, NUTANIX_PRISM_ELEMENT_CLUSTER_NAME, NUTANIX_REGISTRY_PASSWORD, NUTANIX_REGISTRY_USERNAME, NUTANIX_SUBNET_NAME, NUTANIX_USER, SSH_PUBLIC_KEY_FILE, WORKSPACE_NAMESPACE]
   installer: &nkp
     release: "2.19"
+    provider: nutanix
     namespace: kommander-default-workspace
     labels: {release: kube-prometheus-stack, prometheus.kommander.d2iq.io/select: "true"}
     unread: '\b(?:scheduler|capi_(?:cluster|machine)(?!_cache)[a-z]*)_'

@@ -83,6 +83,12 @@ export const findPlatformInstaller = (
   context: Pick<ConfigGenerationInputs, "plan" | "tables">
 ): PlatformSetup["installer"] => findPlatformSetupInstructions(context)?.installer;
 
+/** Returns whether the user must run the platform's installer, because the scripts cover it only on another provider. */
+export function needsManualInstall(context: Pick<ConfigGenerationInputs, "plan" | "tables">): boolean {
+  const installer = findPlatformInstaller(context);
+  return installer !== undefined && installer.provider !== context.plan.scenario.provider;
+}
+
 /** Returns the BOM lines of the largest management cluster that have at least one node. */
 export const listLargestManagementClusterBomLines = ({
   plan

@@ -30,7 +30,8 @@ import {
   hasSeveralManagementClusters,
   listManagementClusterLocations,
   listWorkloadClusterNamespaces,
-  listWorkspaces
+  listWorkspaces,
+  needsManualInstall
 } from "./context.js";
 import {listControllerServiceAccounts} from "./control-plane.js";
 import {
@@ -90,7 +91,7 @@ export function generateDeploymentScripts(
 
 /** Returns the workload cluster sizes that cluster.sh can create. */
 export function listClusterSizesForCreateScript(context: ConfigAndAlertGenerationInputs): ClusterReplicaCounts[] {
-  if (!resolveInfrastructureProviderTemplates(context)) return [];
+  if (!resolveInfrastructureProviderTemplates(context) || needsManualInstall(context)) return [];
   return findHostedControlPlaneProvider(context)?.flavor
     ? listWorkloadClusterSizes(context.plan)
     : listClusterSizesNeedingTemplates(context);
@@ -113,15 +114,18 @@ function upScript(context: ConfigAndAlertGenerationInputs): ConfigFile {
   );
   const severalSites = hasSeveralManagementClusters(plan);
   const charts = listPlatformHelmCharts(context);
+  const readPart = (name: string) => getBundledScriptOrManifest(tables.scripts, name).trimEnd();
 
   const params = {
     checks,
     hasMetadataOverride: generateClusterctlMetadataOverride(context).length > 0,
     hasPlatformCharts: charts.length > 0,
     podLimit: formatInstallerPodLimit(context),
-    license:
-      !findPlatformSetupInstructions(context)?.lacksPrometheus &&
-      getBundledScriptOrManifest(tables.scripts, "license-nkp.sh").trimEnd(),
+    buildsNodes: !needsManualInstall(context),
+    checkNutanix: readPart("check-nkp.sh"),
+    createCluster: readPart("create-nkp.sh"),
+    addPools: readPart("add-pools-nkp.sh"),
+    license: !findPlatformSetupInstructions(context)?.lacksPrometheus && readPart("license-nkp.sh"),
     hasCertManager: charts.some(({id}) => id === "cert-manager"),
     findsImage: listClusterSizesNeedingTemplates(context).length > 0 && findsImage,
     signIn,
@@ -142,9 +146,7 @@ function upScript(context: ConfigAndAlertGenerationInputs): ConfigFile {
     severalSites,
     platform: listPlatformInstallCommands(context),
     ownPrometheus: HEADROOM_MANAGED_PROMETHEUS_LABEL,
-    snapshotTarget: plan.scenario.managedControlPlane
-      ? undefined
-      : getBundledScriptOrManifest(tables.scripts, "backup/snapshot-target.sh").trimEnd(),
+    snapshotTarget: plan.scenario.managedControlPlane ? undefined : readPart("backup/snapshot-target.sh"),
     hasClusterScript: listClusterSizesForCreateScript(context).length > 0
   };
   return renderScriptFile(findPlatformInstaller(context) ? "up-nkp.sh" : "up.sh", context, {
@@ -225,7 +227,11 @@ function variablesFile(
       formatShellExport(name, defaultValue)
     ]),
     gates: installer ? "" : listFeatureGates(groups, context).join(" "),
-    ofInstaller: installer && renderParsedYamlTemplate(installer.variables, formatInstallerNodePools(context)),
+    isInstaller: installer !== undefined,
+    ofInstaller:
+      installer && !needsManualInstall(context)
+        ? renderParsedYamlTemplate(installer.variables, formatInstallerNodePools(context))
+        : undefined,
     provider: plan.scenario.provider,
     providerVersion: providerController ? resolveControllerRelease(providerController, catalog) : "",
     providers: formatBashArray(plan.management.shards > 1 ? [] : providers),
@@ -278,7 +284,9 @@ export function collectDeploymentShellVariables(
     ...(resolveInfrastructureProviderTemplates(context)?.asks ?? [])
   ];
   const names = new Set([
-    ...(findPlatformSetupInstructions(context)?.asks ?? []),
+    ...(needsManualInstall(context)
+      ? ["MANAGEMENT_CLUSTER_NAME"]
+      : (findPlatformSetupInstructions(context)?.asks ?? [])),
     ...(findPlatformInstaller(context) ? [] : providerVariables),
     ...(context.plan.scenario.managedControlPlane ? [] : ["ETCD_SNAPSHOT_TARGET"]),
     ...(planned.some(({path}) => path === "platform.sh") ? ["SKIP_COMPONENTS"] : []),

@@ -403,6 +403,8 @@ export const platformInstallInstructionsSchema = z.strictObject({
     .strictObject({
       /** The release whose documentation the scripts follow. */
       release: textCellSchema,
+      /** The only provider on which the scripts create clusters. */
+      provider: textCellSchema,
       namespace: textCellSchema,
       labels: stringMapSchema,
       unread: textCellSchema,

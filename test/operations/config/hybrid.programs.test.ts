@@ -120,6 +120,22 @@ describe("the folders of a hybrid fleet", () => {
     expect([...away.keys()].filter((path) => /^thanos.*yaml$/.test(path))).toEqual(["thanos-away.yaml"]);
   });
 
+  test("never run the NKP installer for Nutanix on another provider", () => {
+    const input: ScenarioInput = {...createFleet("nutanix", "aws"), platform: "nkp", workspaces: 2};
+    expect(generate("mc1", input).get("up.sh")).toContain("create cluster nutanix");
+    expect(
+      [...generate("mc2", input)].filter(
+        ([path, text]) => path.endsWith(".sh") && /nutanix/i.test(text.replace(/^#.*/gm, ""))
+      )
+    ).toEqual([]);
+
+    const away = createFolder("mc2", input);
+    const name = {MANAGEMENT_CLUSTER_NAME: "away"};
+    expect(away.run("./up.sh", name)).toMatchObject({status: 1, stderr: expect.stringContaining("away.conf")});
+    expect(away.run("echo away >away.conf && ./up.sh", name)).toMatchObject(success);
+    expect(away.calls(/nkp create/)).toEqual([expect.stringContaining("away: nkp create workspace fleet-clusters-2")]);
+  });
+
   test("keep their provider when another provider's management cluster becomes the largest", async () => {
     const flags = "--provider vsphere --regions home,away --region-providers away:aws --region-clusters";
     let files: readonly ConfigFile[] = [];
