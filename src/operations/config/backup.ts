@@ -13,9 +13,9 @@ import {
   formatShardControllerNamespace,
   hasStackedEtcd,
   isFleetTooSmallToNeedTuning,
+  listBackupNamespaces,
   listManagementClusterLocations,
-  listShardNumbers,
-  listWorkloadClusterNamespaces
+  listShardNumbers
 } from "./context.js";
 import {listCapiControllerDeployments} from "./providers.js";
 import {renderScriptFile, renderTextTemplate} from "./template-renderer.js";
@@ -30,7 +30,7 @@ export function generateBackupFiles(
   context: ConfigAndAlertGenerationInputs,
   includeComparison = !isVerifiedManually(context)
 ): ConfigFile[] {
-  const namespaces = `(${listWorkloadClusterNamespaces(context).join(" ")})`;
+  const namespaces = `(${listBackupNamespaces(context).join(" ")})`;
   return [
     generateBackupReadme(context, includeComparison),
     renderScriptFile("backup/clusters.sh", context, {planned: {left: namespaces}}),
@@ -116,8 +116,8 @@ function generateBackupReadme(context: ConfigAndAlertGenerationInputs, includeCo
     own: !context.plan.scenario.managedControlPlane,
     stacked: !deploysExternalEtcd(context),
     program: restoreProgram(context),
-    namespaces: listWorkloadClusterNamespaces(context).join(", "),
-    words: listWorkloadClusterNamespaces(context).join(" ")
+    namespaces: listBackupNamespaces(context).join(", "),
+    words: listBackupNamespaces(context).join(" ")
   };
   return createConfigFile({
     path: "backup/README.md",

@@ -32,6 +32,10 @@ export interface ConfigGenerationInputs {
   readonly addresses?: ReadonlyMap<string, readonly string[]>;
   /** Whether on-premises ingesters stay in one StatefulSet. */
   readonly omitsHostGroups?: boolean;
+  /** The NKP workspaces that an existing folder has beyond the planned ones. */
+  readonly keptWorkspaces?: readonly string[];
+  /** The other namespaces that an existing folder backs up. They get no new clusters. */
+  readonly keptBackups?: readonly string[];
 }
 
 /**
@@ -117,14 +121,14 @@ export const isFleetTooSmallToNeedTuning = (context: Pick<ConfigGenerationInputs
 
 const DEFAULT_NAMESPACE = "fleet-clusters";
 
+type NamespaceInputs = Pick<ConfigGenerationInputs, "plan" | "catalog" | "tables" | "keptWorkspaces">;
+
 /**
  * Returns the management cluster namespaces that hold the workload clusters' Cluster API objects: one per controller
  * shard, plus NKP's workspaces if NKP installs the cluster. With neither, returns enough namespaces to stay
  * within the Kubernetes scalability thresholds.
  */
-export function listWorkloadClusterNamespaces(
-  context: Pick<ConfigGenerationInputs, "plan" | "catalog" | "tables">
-): string[] {
+export function listWorkloadClusterNamespaces(context: NamespaceInputs): string[] {
   const shards = listShardNumbers(context).map(formatShardWatchNamespace);
   const workspaces = listWorkspaces(context);
   if (workspaces.length) return [...workspaces, ...shards];
@@ -134,12 +138,17 @@ export function listWorkloadClusterNamespaces(
 }
 
 /** Returns the namespaces of the NKP workspaces, starting with the default one. It is empty without NKP's installer. */
-export function listWorkspaces(context: Pick<ConfigGenerationInputs, "plan" | "catalog" | "tables">): string[] {
+export function listWorkspaces(context: NamespaceInputs): string[] {
   const installer = findPlatformInstaller(context);
   if (!installer) return [];
   const added = range(2, countPlanWorkspaces(context.plan) + 1).map((number) => `${DEFAULT_NAMESPACE}-${number}`);
-  return [installer.namespace, ...added];
+  return [installer.namespace, ...added, ...(context.keptWorkspaces ?? [])];
 }
+
+export const listBackupNamespaces = (context: ConfigGenerationInputs): string[] => [
+  ...listWorkloadClusterNamespaces(context),
+  ...(context.keptBackups ?? [])
+];
 
 /** Returns the controller shard numbers, starting at 1, or an empty list if the controllers are not sharded. */
 export const listShardNumbers = ({plan}: Pick<ConfigGenerationInputs, "plan">): number[] =>

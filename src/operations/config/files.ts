@@ -28,7 +28,7 @@ import {
   findPlatformSetupInstructions,
   hasExternalEtcd,
   hasStackedEtcd,
-  listWorkloadClusterNamespaces
+  listBackupNamespaces
 } from "./context.js";
 import {
   generateApfManifest,
@@ -113,7 +113,7 @@ const generators: Readonly<Record<OptionalFileGroupName, FileGenerator>> = {
   compare: (context) => generateBackupFiles(context, true),
   velero: (context) => [
     renderManifestFile("backup/velero-schedule.yaml", context, {
-      params: {namespaces: listWorkloadClusterNamespaces(context)}
+      params: {namespaces: listBackupNamespaces(context)}
     })
   ],
   gitops: (context) => [

@@ -14,6 +14,7 @@ import type {ConfigNotice} from "../notices.js";
 import {findVariableReferences} from "../template-renderer.js";
 import {type EndpointShellVariable, isPlaceholderAddress, listEndpointShellVariables} from "./addresses.js";
 import {findLastNonEmptyAssignment, parseShellAssignments, type ShellAssignment} from "./assignments.js";
+import {keepFolderNamespaces} from "./kept-namespaces.js";
 import {
   buildAddressCountMismatchNotices,
   buildFileNotOverwrittenNotice,
@@ -45,10 +46,11 @@ export interface ConfigFolderUpdate {
  * are already in the directory are regenerated too.
  */
 export function prepareConfigFolderUpdate(
-  context: ConfigAndAlertGenerationInputs,
+  planned: ConfigAndAlertGenerationInputs,
   requestedGroups: readonly string[],
   read: OutputFileReader
 ): ConfigFolderUpdate {
+  const {context, notices: namespaceNotices} = keepFolderNamespaces(planned, read);
   const groups = [...requestedGroups, ...findExistingGroups(context, read)];
   const defaultFiles = generateConfigFiles(context, groups);
   const variables = listShellVariables(context);
@@ -77,7 +79,8 @@ export function prepareConfigFolderUpdate(
     ...(isNewFolder ? [] : buildMissingShellVariableNotices(variables, entries)),
     ...(isNewFolder ? [] : buildMissingAddressNotices(settings, addresses, values)),
     ...buildAddressCountMismatchNotices(settings, addresses),
-    ...keptPaths.map(buildFileNotOverwrittenNotice)
+    ...keptPaths.map(buildFileNotOverwrittenNotice),
+    ...namespaceNotices
   ];
 
   if (valuesText === undefined) {

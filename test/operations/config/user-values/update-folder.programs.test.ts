@@ -254,6 +254,42 @@ describe("edits to generated files", () => {
   });
 });
 
+describe("namespaces", () => {
+  const readArray = (script: string, name: string) =>
+    new RegExp(`^${name}=\\(([^)]*)\\)`, "m").exec(script)?.[1]?.trim().split(/\s+/);
+
+  test("stay NKP workspaces if the plan needs fewer, and stay in the backups if the user chooses fewer", async () => {
+    // Release 0.10.0 gave this plan one workspace per 1,500 Machines.
+    const plan = "--clusters 300 --provider nutanix --edition pro";
+    const fleet = await createFolder(`${plan} --workspaces 4`);
+    const all = ["kommander-default-workspace", "fleet-clusters-2", "fleet-clusters-3", "fleet-clusters-4"];
+
+    expect(await fleet.diff(plan)).not.toContain("backup/");
+    for (const _ of ["once", "again"]) expect(await fleet.force(plan)).toContain("[namespaces-kept]");
+    expect(readArray(fleet.read("variables.sh"), "workspaces")).toEqual(all);
+    expect(readArray(fleet.read("backup/clusters.sh"), "left")).toEqual(all);
+
+    await fleet.force(`${plan} --workspaces 1`);
+    expect(readArray(fleet.read("variables.sh"), "workspaces")).toEqual(["kommander-default-workspace"]);
+    expect(readArray(fleet.read("backup/clusters.sh"), "left")).toEqual(all);
+  });
+
+  test("stay in every backup when a growing fleet gets new ones, until the user removes them", async () => {
+    const fleet = await createFolder("--provider vsphere --clusters 60 --with velero");
+    const grown = "--provider vsphere --clusters 140";
+    const planned = ["fleet-clusters-1", "fleet-clusters-2"];
+
+    await fleet.force(grown);
+    expect(readArray(fleet.read("variables.sh"), "namespaces")).toEqual(planned);
+    expect(readArray(fleet.read("backup/clusters.sh"), "left")).toEqual([...planned, "fleet-clusters"]);
+    expect(fleet.read("backup/velero-schedule.yaml")).toMatch(/- fleet-clusters$/m);
+
+    fleet.edit("backup/clusters.sh", " fleet-clusters)", ")");
+    expect(await fleet.force(grown)).not.toContain("[namespaces-kept]");
+    expect(readArray(fleet.read("backup/clusters.sh"), "left")).toEqual(planned);
+  });
+});
+
 describe("--diff", () => {
   test("lists exactly the files that --force changes, including files added earlier by --with", async () => {
     const fleet = await createFolder(`${SMALL} --with bootstrap,scale-test`);
