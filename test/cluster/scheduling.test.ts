@@ -2,6 +2,7 @@
 
 import {greatest, groups, range, sum} from "d3-array";
 import {afterAll, beforeAll, describe, expect, test} from "vitest";
+import {parse} from "yaml";
 import {openWorkspace} from "../../lab/processes.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {scaleTierPresets} from "../../src/lib/inputs/scenario/scale-tiers.js";
@@ -10,6 +11,7 @@ import {
   listManagementClusterLocations
 } from "../../src/operations/config/context.js";
 import {isWorkerPool, listNodePools} from "../../src/operations/config/node-pools.js";
+import {generateDataStoreValues} from "../../src/operations/config/platform/kamaji.js";
 import {pricedContextFor} from "../support/priced-context.js";
 import {listGeneratedPods} from "./generated-pods.js";
 import {type Placement, type Scheduler, type SimulatedNode, startScheduler} from "./scheduler.js";
@@ -147,6 +149,33 @@ describe("kube-scheduler", () => {
     expect(new Set(ingesters.map(({node}) => node)).size).toBe(ingesters.length);
     for (const {pod, node} of ingesters)
       expect(pod.workload).toBe(`thanos-ingester-${node?.labels["headroom/host-group"]}`);
+  });
+
+  test("puts the members of each Kamaji DataStore on three hosting nodes, and never two on one node", async () => {
+    const context = pricedContextFor({
+      clusters: 250,
+      provider: "vsphere",
+      platform: "flux",
+      hostedControlPlanes: "kamaji"
+    });
+    const values = parse(generateDataStoreValues(context)[0]?.text ?? "");
+    const members = ["first", "second"].flatMap((release) =>
+      range(3).map((index) => ({
+        workload: release,
+        name: `${release}-${index}`,
+        namespace: "default",
+        // These are the labels of kamaji-etcd 0.17.0.
+        labels: {"app.kubernetes.io/name": "kamaji-etcd", "app.kubernetes.io/instance": release},
+        spec: {...values, containers: [{name: "etcd", image: "etcd"}]}
+      }))
+    );
+    const workers = listWorkers(context);
+    const hosting = workers.filter(({pool}) => pool === "hosted-control-planes").slice(0, 3);
+
+    const placements = await scheduler.place([...hosting, ...workers.filter(({pool}) => pool === "platform")], members);
+    for (const [, placed] of groups(placements, ({pod}) => pod.workload))
+      expect(new Set(placed.map(({node}) => node))).toEqual(new Set(hosting));
+    expect(listPending(await scheduler.place(hosting.slice(1), members))).toHaveLength(2);
   });
 
   test("leaves a pod pending if the plan says that it fits on no node", async () => {

@@ -62,6 +62,7 @@ import {OPTIONAL_FILE_GROUPS, type OptionalFileGroupName} from "./optional-files
 import {generateArgoCdHelmValues} from "./platform/argo-cd.js";
 import {generatePlatformChartFiles} from "./platform/charts.js";
 import {generateFluxResourcePatches} from "./platform/flux.js";
+import {generateDataStoreValues} from "./platform/kamaji.js";
 import {isAnyClusterCreatedByClusterApi} from "./providers.js";
 import {generateConfigReadme} from "./readme.js";
 import {collectDeploymentShellVariables, generateDeploymentScripts, type UserSuppliedShellVariable} from "./setup.js";
@@ -145,7 +146,11 @@ const clusterFiles: FileGenerator = (context) => [
  * installer, such as NKP, these are only the management cluster manifests, any added components and the backup files.
  */
 function generateRequiredFiles(context: ConfigAndAlertGenerationInputs): ConfigFile[] {
-  const platformFiles = [...generatePlatformChartFiles(context), ...generateFluxResourcePatches(context)];
+  const platformFiles = [
+    ...generatePlatformChartFiles(context),
+    ...generateFluxResourcePatches(context),
+    ...generateDataStoreValues(context)
+  ];
   if (findPlatformInstaller(context))
     return [...generateCommonManagementClusterManifests(context), ...platformFiles, ...generateBackupFiles(context)];
   const delivery = findPlatformSetupInstructions(context)?.delivery?.file;

@@ -146,3 +146,18 @@ describe("the README", () => {
     expect(read("up.sh")).toContain("./platform.sh");
   });
 });
+
+describe("Kamaji's DataStores", () => {
+  test("get values that keep their members on different nodes, which the README says to use", () => {
+    const {read} = generate({provider: "vsphere", hostedControlPlanes: "kamaji"});
+    expect(parse(read("values/kamaji-etcd.yaml") ?? "").topologySpreadConstraints).toContainEqual(
+      expect.objectContaining({
+        topologyKey: "kubernetes.io/hostname",
+        minDomains: 3,
+        whenUnsatisfiable: "DoNotSchedule"
+      })
+    );
+    expect(read("README.md")).toContain("--values values/kamaji-etcd.yaml");
+    expect(generate({hostedControlPlanes: "k0smotron"}).read("values/kamaji-etcd.yaml")).toBeUndefined();
+  });
+});
