@@ -13,7 +13,7 @@ import {getHostRegion} from "../../model/base/host-region.js";
 import {SERVERS_WITH_WITNESS} from "../../model/cost/min-servers.js";
 import {listNetworkEndpoints} from "../../model/cost/network-endpoints.js";
 import {createPricingContext, getRegionPricing} from "../../model/cost/pricing.js";
-import {usesDataFoundation} from "../../model/cost/servers.js";
+import {usesDataFoundation} from "../../model/demand/data-foundation.js";
 import {findNumericPerformanceTarget} from "../../model/demand/targets.js";
 import {isProvidedByManagedService} from "../../model/plan/hardware.js";
 import {listHostedData} from "../../model/plan/hosted-data.js";

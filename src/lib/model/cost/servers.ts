@@ -25,6 +25,7 @@ import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
 import {listFleetProviders} from "../../inputs/scenario/region-providers.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
 import {findCostParameterRow, isUserSupplied} from "../base/cost-parameters.js";
+import {usesDataFoundation} from "../demand/data-foundation.js";
 import {averagePaidPrice, type PaidLot} from "./average-price.js";
 import {scaleToSet} from "./drive-sets.js";
 import {countLicensedCores} from "./licensed-cores.js";
@@ -38,7 +39,6 @@ import {
   getSitePriceName,
   type PricingContext,
   type RateContext,
-  type RateSettings,
   type TraceableCostLine,
   userSuppliedPriceDefaultProvenance
 } from "./pricing.js";
@@ -85,10 +85,6 @@ export function storesVmsInCeph(pricing: RateContext): boolean {
     getModelParameterRow(catalog, "ceph-copies").value > 0
   );
 }
-
-/** Returns whether the servers' SSDs hold OpenShift Data Foundation, which is Ceph, as in Red Hat's telco hub design. */
-export const usesDataFoundation = (scenario: RateSettings): boolean =>
-  scenario.platform === "acm" && usesBareMetalNodes(scenario);
 
 /** The formula for a host's usable disk space in GB, allowing for replication and the maximum fill ratio. */
 const usableDisk = formula("{raw TB} × 1000 / max(1, {replicas}) × {maximum fill ratio}");

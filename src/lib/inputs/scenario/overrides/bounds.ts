@@ -41,6 +41,8 @@ const specialBounds: Readonly<Record<string, Partial<OverrideBounds>>> = {
   "layout/sites": {max: 9},
   "rule/ceph-copies": {min: 0, max: 9, integer: true},
   "rule/control-plane-nodes": {min: 3, max: 9},
+  "rule/data-foundation-memory": {min: 0},
+  "rule/data-foundation-vcpu": {min: 0},
 
   "rule/edition-plan-share": fraction,
   "rule/flux-interval": {min: 0.1, max: 1_440},
