@@ -21,11 +21,11 @@ function getMinimums(pool: Pool, platform: string): Partial<Record<Quantity, num
   if (role === "control-plane") return {vcpu: memoryGiB.plan > 16 ? 8 : 4, memoryGiB: 16};
   // etcd's example machine. Its memory follows the quota.
   if (role === "etcd") return {vcpu: 4};
-  // The vendor's worker count, three ingesters, or two nodes for N+1.
+  // The vendor's worker count, three ingesters or etcd members, or two nodes for N+1.
   if (role === "platform") return {nodes: {nkp: 4, palette: 3}[platform] ?? 2};
   if (role === "controllers") return pool.nodes.plan > 2 ? {nodes: 2} : {vcpu: 4, memoryGiB: 16};
-  if (role === "observability" || role === "hosted-control-planes")
-    return {nodes: component.includes("Receive") ? 3 : 2};
+  if (role === "hosted-control-planes") return {nodes: 3};
+  if (role === "observability") return {nodes: component.includes("Receive") ? 3 : 2};
   return "instances" in pool ? {nodes: 2} : {};
 }
 

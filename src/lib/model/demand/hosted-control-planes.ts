@@ -385,15 +385,20 @@ export function countHostedControlPlaneNodes(loads: readonly HostedControlPlaneR
   return figure(`${component}: nodes`, "nodes")`ceil({required nodes}${fractionalNodes}) + 1`;
 }
 
+/** Returns the size of the smallest pool that Headroom proposes, which has a node for each member of an etcd cluster. */
+export const getFewestHostingNodes = ({catalog, rule}: ClusterContext): ModelValue =>
+  rule(catalog.legacy ? "controller-nodes" : "hosted-nodes");
+
 /** Returns the BOM line for the workers that run hosted control planes, or null if none are hosted. */
 export function buildHostedControlPlaneBomLine(
   load: ClusterAndMachineCounts,
   context: ClusterContext
 ): BomLineHardware | null {
   if (countHostedControlPlanes(load, context) === null) return null;
-  const nodes = buildLowPlanHigh((bound) =>
-    countHostedControlPlaneNodes(computeHostedControlPlaneResourceTotals(load, context, bound))
-  );
+  const nodes = buildLowPlanHigh((bound) => {
+    const forLoad = countHostedControlPlaneNodes(computeHostedControlPlaneResourceTotals(load, context, bound));
+    return figure(`${component}: nodes`, "nodes", maxFormula, getFewestHostingNodes(context), forLoad);
+  });
   const {vcpu, memoryGiB, controlPlanes} = sizeHostedNode(context);
   const disk = figure(`${component}: disk per node`, "GB")`{minimum disk}${context.rule("node-storage-floor")}
     + ceil({control planes}${controlPlanes} × {disk per control plane}${getHostedControlPlaneRequirement("storageGB", context)})`;

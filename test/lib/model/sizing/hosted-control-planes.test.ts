@@ -27,6 +27,14 @@ describe("hosted control plane sizing", () => {
     for (const workers of [200, 500]) expect([workers, nodes(workers)]).toEqual([workers, nodesFor(2_400, 8_600)]);
   });
 
+  test.each(["kamaji", "k0smotron", "kkp", "hypershift"] as const)(
+    "gives the three etcd members of one %s control plane a node each",
+    (hostedControlPlanes) => {
+      for (const more of [{}, {vmSizes: ["any"]}, {provider: "aws"}] satisfies ScenarioInput[])
+        expect(planHostedNodes({clusters: 1, machines: 3, hostedControlPlanes, ...more})?.nodes.plan).toBe(3);
+    }
+  );
+
   test("sizes the control planes of each cluster profile separately", () => {
     const shape = {controlPlaneMachines: 0, machineDeployments: 1};
     const classes = [
@@ -78,7 +86,7 @@ describe("hosted control plane sizing", () => {
 
   test("puts a few small control planes on standard workers", () => {
     const nodes = planHostedNodes({hostedControlPlanes: "kamaji", clusters: 5});
-    expect([nodes?.nodes.plan, nodes?.vcpu.plan, nodes?.memoryGiB.plan]).toEqual([2, 8, 32]);
+    expect([nodes?.nodes.plan, nodes?.vcpu.plan, nodes?.memoryGiB.plan]).toEqual([3, 8, 32]);
   });
 });
 
@@ -143,8 +151,8 @@ describe("hosted control plane rollout", () => {
   test("reserves surge capacity for upgrading ten control planes at a time", () => {
     const nodes = (pods: number) =>
       planHostedNodes({clusters: 10, hostedControlPlanes: "kkp", hostedFigures: {pods}})?.nodes.plan;
-    // Ten control planes of 17 pods, plus 50% surge, exceed 250 pods.
-    expect([nodes(16), nodes(17)]).toEqual([2, 3]);
+    // Ten control planes of 34 pods, plus 50% surge, exceed two nodes of 250 pods. One more node is the spare.
+    expect([nodes(33), nodes(34)]).toEqual([3, 4]);
   });
 
   // Kubermatic issue 12051 reports 11 clusters at once. The time per cluster is our estimate, not part of the report.
