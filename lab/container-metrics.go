@@ -40,6 +40,7 @@ func (n node) addCgroup(path string, labels map[string]string, hasCpuLimit bool)
 	stats.Cpu.CFS.Periods = rand.Uint64N(1e6)
 	stats.Cpu.CFS.ThrottledPeriods = rand.Uint64N(1e3)
 	stats.Memory.WorkingSet = 4_096 * rand.Uint64N(1e5)
+	stats.Memory.RSS = 4_096 * rand.Uint64N(1e5)
 	cgroup := &info.ContainerInfo{Stats: []*info.ContainerStats{stats}}
 	cgroup.Name = path
 	cgroup.Spec = info.ContainerSpec{HasCpu: true, HasMemory: true, Labels: labels}
@@ -53,7 +54,12 @@ func (n node) addCgroup(path string, labels map[string]string, hasCpuLimit bool)
 func (n node) addContainer(podPath string, pod pod, name, image string, hasCpuLimit bool) {
 	id := fmt.Sprintf("%016x%016x%016x%016x", rand.Uint64(), rand.Uint64(), rand.Uint64(), rand.Uint64())
 	labels := map[string]string{"pod": pod.Metadata.Name, "container": name, "image": image, "name": id}
-	n.addCgroup(fmt.Sprintf("%s/cri-containerd-%s.scope", podPath, id), labels, hasCpuLimit)
+	path := fmt.Sprintf("%s/cri-containerd-%s.scope", podPath, id)
+	n.addCgroup(path, labels, hasCpuLimit)
+	if name == "" { // The pause container holds the pod's network.
+		traffic := info.InterfaceStats{Name: "eth0", RxBytes: rand.Uint64N(1e10), TxBytes: rand.Uint64N(1e10)}
+		n[path].Stats[0].Network.Interfaces = []info.InterfaceStats{traffic}
+	}
 }
 
 // kubeletLabels returns the labels that the kubelet puts on every cAdvisor metric.

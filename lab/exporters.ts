@@ -13,6 +13,8 @@ import {type LabWorkspace, reserveFreePort, startServer, waitUntil} from "./proc
 import {createSyntheticCluster, formatNodeAddress, formatNodeName, type SyntheticCluster} from "./synthetic-cluster.js";
 
 export const NODE_EXPORTER = "prometheus-node-exporter";
+const NODE_COLLECTORS =
+  "conntrack cpu diskstats filefd filesystem loadavg meminfo netdev textfile timex uname vmstat".split(" ");
 const RELEASE = "kube-prometheus-stack";
 
 /** A target is one instance of an exporter, with the labels that kube-prometheus-stack gives it. */
@@ -142,10 +144,19 @@ async function readStateMetrics(
 }
 
 /** Runs the node exporter on a synthetic /proc, so that the result does not depend on this machine's CPUs and mounts. */
-async function readNodeExporter(workspace: LabWorkspace, {vcpuPerNode}: SyntheticCluster): Promise<string> {
+async function readNodeExporter(
+  workspace: LabWorkspace,
+  {vcpuPerNode, podsPerNode}: SyntheticCluster
+): Promise<string> {
   const root = join(workspace.folder, "node");
   const mounts = ["/", "/boot", "/boot/efi", "/run", "/run/lock"];
-  for (const folder of [...mounts, "/proc/1", "/sys"]) mkdirSync(join(root, folder), {recursive: true});
+  for (const folder of [...mounts, "/proc/1", "/proc/net", "/proc/sys/fs", "/proc/sys/net/netfilter", "/sys"])
+    mkdirSync(join(root, folder), {recursive: true});
+  const counters = (length: number) =>
+    range(length)
+      .map(() => randomInt(1e8))
+      .join(" ");
+  const interfaces = ["lo", "eth0", "vxlan.calico", ...range(podsPerNode).map((pod) => `cali${pod}`)];
   const files = {
     stat: range(vcpuPerNode).map(
       (cpu) =>
@@ -154,7 +165,16 @@ async function readNodeExporter(workspace: LabWorkspace, {vcpuPerNode}: Syntheti
           .join(" ")} 0 0`
     ),
     loadavg: ["1.00 1.00 1.00 1/100 100"],
-    meminfo: ["MemTotal: 2048 kB", "MemAvailable: 1024 kB"],
+    meminfo: [
+      "MemTotal: 2048 kB",
+      ...["MemAvailable", "MemFree", "Buffers", "Cached"].map((name) => `${name}: 512 kB`)
+    ],
+    vmstat: ["pgmajfault 100"],
+    diskstats: ["sda", "sdb"].map((name, index) => `8 ${16 * index} ${name} ${counters(11)}`),
+    "net/dev": ["Inter-|", " face |", ...interfaces.map((name) => `${name}: ${counters(16)}`)],
+    "sys/fs/file-nr": ["1024\t0\t1048576"],
+    "sys/net/netfilter/nf_conntrack_count": ["100"],
+    "sys/net/netfilter/nf_conntrack_max": ["262144"],
     "1/mounts": mounts.map((path, index) => `/dev/sda${index} ${path} ext4 rw 0 0`)
   };
   for (const [name, lines] of Object.entries(files)) writeFileSync(join(root, "proc", name), `${lines.join("\n")}\n`);
@@ -166,7 +186,8 @@ async function readNodeExporter(workspace: LabWorkspace, {vcpuPerNode}: Syntheti
     `--path.procfs=${root}/proc`,
     `--path.sysfs=${root}/sys`,
     "--collector.disable-defaults",
-    ...["cpu", "loadavg", "meminfo", "filesystem"].map((name) => `--collector.${name}`),
+    ...NODE_COLLECTORS.map((name) => `--collector.${name}`),
+    "--no-collector.netdev.netlink", // This makes it read the synthetic /proc.
     "--collector.filesystem.mount-points-exclude=^/(dev|proc|sys)" // Debian's default also excludes /run, unlike the chart.
   ];
   await startServer(workspace, NODE_EXPORTER, args, `http://${address}/metrics`);

@@ -13,6 +13,7 @@ import type {Experiment} from "./experiment.js";
 import {readExporters, serveExporters} from "./exporters.js";
 import {describeVersions} from "./go-programs.js";
 import {API_SERVER_CERT_FILE, API_SERVER_KEY_FILE, readApiServerVersion} from "./kubernetes.js";
+import {type MetricsFilterName, metricsFilters} from "./metrics-filters.js";
 import {type LabWorkspace, reserveFreePort, startServer} from "./processes.js";
 import {fetchMetrics, readProgramVersion, type ScrapedMetricSample, sumMetric} from "./readings.js";
 import {startWanLink, type WanLink} from "./wan-link.js";
@@ -22,8 +23,7 @@ interface RemoteWriteLoad {
   readonly nodes: number;
   readonly podsPerNode: number;
   readonly containersPerPod: number;
-  /** "filtered" only selects metrics by name, and "trimmed" adds the rules that shorten them. */
-  readonly metricsFilter: "trimmed" | "filtered" | "all";
+  readonly metricsFilter: MetricsFilterName | "all";
 }
 
 interface AgentLoad extends RemoteWriteLoad {
@@ -54,7 +54,8 @@ export const remoteWriteExperiment: Experiment<RemoteWriteLoad> = {
     unfiltered: ["held-out", {...typical, nodes: 10, metricsFilter: "all"}],
     large: ["held-out", {...typical, nodes: 60, containersPerPod: 2}],
     "trimmed-typical": ["fit", {...typical, metricsFilter: "trimmed"}],
-    "trimmed-large": ["held-out", {...typical, nodes: 60, containersPerPod: 2, metricsFilter: "trimmed"}]
+    "trimmed-large": ["held-out", {...typical, nodes: 60, containersPerPod: 2, metricsFilter: "trimmed"}],
+    "alerts-typical": ["held-out", {...typical, metricsFilter: "alerts"}]
   },
   measure: measureRemoteWrite
 };
@@ -85,7 +86,7 @@ async function startAgent(workspace: LabWorkspace, load: AgentLoad): Promise<Age
     prometheus: "monitoring/kube-prometheus-stack-prometheus",
     prometheus_replica: "prom-agent-kube-prometheus-stack-prometheus-0"
   };
-  const rules = load.metricsFilter === "all" ? [] : listRelabelRules(load.metricsFilter === "trimmed");
+  const rules = load.metricsFilter === "all" ? [] : listRelabelRules(metricsFilters[load.metricsFilter]);
   const remoteWrite = {
     url: `https://127.0.0.1:${link.ports[0]}/${external_labels.cluster}/0/api/v1/write`,
     tls_config: {ca_file: API_SERVER_CERT_FILE},

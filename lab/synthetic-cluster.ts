@@ -17,6 +17,8 @@ export interface SyntheticCluster {
 }
 
 const PODS_PER_DEPLOYMENT = 3;
+/** A Deployment keeps the ReplicaSets of its earlier revisions. */
+const REVISIONS = 3;
 const CONCURRENT_REQUESTS = 4;
 
 /** Names have random parts of the usual lengths, because those decide how well metrics compress. */
@@ -29,7 +31,7 @@ export const formatNodeAddress = (node: number): string => `10.20.0.${node + 10}
 export async function createSyntheticCluster(api: KubernetesApiClient, cluster: SyntheticCluster): Promise<void> {
   async function createWithStatus(collection: string, manifest: KubernetesManifest, status: object): Promise<void> {
     await api.apply(manifest);
-    const path = `/api/v1/${collection}/${manifest.metadata.name}/status`;
+    const path = `/${manifest.apiVersion === "v1" ? "api" : "apis"}/${manifest.apiVersion}/${collection}/${manifest.metadata.name}/status`;
     const response = await api.call(path, {
       method: "PATCH",
       body: {status},
@@ -59,7 +61,17 @@ export async function createSyntheticCluster(api: KubernetesApiClient, cluster: 
     if (pod % PODS_PER_DEPLOYMENT === 0) {
       const template = {metadata: {labels}, spec: {containers}};
       const spec = {replicas: PODS_PER_DEPLOYMENT, selector: {matchLabels: labels}, template};
-      await api.apply({apiVersion: "apps/v1", kind: "Deployment", metadata: {name: app, labels}, spec});
+      const deployment = {apiVersion: "apps/v1", kind: "Deployment", metadata: {name: app, labels}, spec};
+      const conditions = ["Available", "Progressing"].map((type) => ({type, status: "True"}));
+      await createWithStatus("namespaces/default/deployments", deployment, {conditions});
+
+      const ownerReferences = [
+        {apiVersion: "apps/v1", kind: "Deployment", name: app, uid: hash(app, 32), controller: true}
+      ];
+      for (const revision of range(REVISIONS)) {
+        const metadata = {name: `${app}-${hash(revision ? `${app} ${revision}` : app, 10)}`, labels, ownerReferences};
+        await api.apply({...deployment, kind: "ReplicaSet", metadata});
+      }
     }
 
     const node = pod % cluster.nodes;
@@ -69,6 +81,7 @@ export async function createSyntheticCluster(api: KubernetesApiClient, cluster: 
     const manifest = {apiVersion: "v1", kind: "Pod", metadata, spec: {nodeName: formatNodeName(node), containers}};
     await createWithStatus("namespaces/default/pods", manifest, {
       phase: "Running",
+      conditions: [{type: "Ready", status: "True"}],
       hostIP: formatNodeAddress(node),
       podIP: `192.168.${node}.${Math.floor(pod / cluster.nodes) + 2}`,
       containerStatuses: containers.map(({name, image}) => ({name, image, ready: true, state: {running: {}}}))

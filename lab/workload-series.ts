@@ -5,11 +5,12 @@ import {writeFileSync} from "node:fs";
 import {tmpdir} from "node:os";
 import {join} from "node:path";
 import {sum} from "d3";
-import {formatSeriesCountQuery, TRIM_METRICS_ID} from "../src/lib/model/demand/metrics-filter.js";
+import {formatSeriesCountQuery} from "../src/lib/model/demand/metrics-filter.js";
 import {replaceRow} from "./experiment.js";
 import {type ExporterJobs, NODE_EXPORTER, readExporters, serveExporters} from "./exporters.js";
 import {prepareGoModule} from "./go-programs.js";
 import {readApiServerVersion} from "./kubernetes.js";
+import {type MetricsFilterName, metricsFilters} from "./metrics-filters.js";
 import {type LabWorkspace, reserveFreePort, runInWorkspace, startServer, waitUntil} from "./processes.js";
 import {describeMachine, readProgramVersion} from "./readings.js";
 import type {SyntheticCluster} from "./synthetic-cluster.js";
@@ -18,8 +19,7 @@ const RESULTS_FILE = "data/measurements/workload-series.csv";
 const TIMEOUT_MINUTES = 60;
 
 interface SeriesLoad extends SyntheticCluster {
-  /** "filtered" only selects metrics by name, and "trimmed" also drops the series of pod cgroups. */
-  readonly metricsFilter: "filtered" | "trimmed";
+  readonly metricsFilter: MetricsFilterName;
 }
 
 const typical: SeriesLoad = {
@@ -49,6 +49,32 @@ const clusters: Readonly<Record<string, SeriesLoad>> = {
     podsPerNode: 80,
     containersPerPod: 3,
     metricsFilter: "trimmed"
+  },
+  "alerts-typical": {...typical, metricsFilter: "alerts"},
+  "alerts-no-pods": {...typical, podsPerNode: 0, metricsFilter: "alerts"},
+  "alerts-single-node": {
+    ...typical,
+    nodes: 1,
+    controlPlaneNodes: 1,
+    vcpuPerNode: 4,
+    podsPerNode: 20,
+    metricsFilter: "alerts"
+  },
+  "alerts-dense": {
+    ...typical,
+    nodes: 6,
+    vcpuPerNode: 32,
+    podsPerNode: 80,
+    containersPerPod: 3,
+    metricsFilter: "alerts"
+  },
+  "alerts-large": {
+    ...typical,
+    nodes: 100,
+    controlPlaneNodes: 5,
+    vcpuPerNode: 16,
+    podsPerNode: 15,
+    metricsFilter: "alerts"
   }
 };
 
@@ -106,6 +132,5 @@ async function countKeptSeries(
     async () => Object.entries(await queryByJob("sum(up)")).every(([job, up]) => up === jobs[job]?.length),
     workspace.signal
   );
-  const overrides = {[TRIM_METRICS_ID]: Number(metricsFilter === "trimmed")};
-  return queryByJob(formatSeriesCountQuery({metricsFilter: "filtered", overrides}));
+  return queryByJob(formatSeriesCountQuery(metricsFilters[metricsFilter]));
 }

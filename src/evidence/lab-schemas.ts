@@ -165,7 +165,7 @@ export const workloadSeriesRowSchema = createLoadRowSchema({
   podsPerNode: integerCellSchema,
   containersPerPod: integerCellSchema,
   resources: enumCellSchema(["requests", "limits"]),
-  metricsFilter: enumCellSchema(["filtered", "trimmed"]),
+  metricsFilter: enumCellSchema(["filtered", "trimmed", "alerts"]),
   stateMetrics: integerCellSchema,
   cadvisor: integerCellSchema,
   nodeExporter: integerCellSchema,
@@ -241,7 +241,7 @@ export const remoteWriteLoadRowSchema = createRunRowSchema({
   nodes: integerCellSchema,
   podsPerNode: integerCellSchema,
   containersPerPod: integerCellSchema,
-  metricsFilter: enumCellSchema(["trimmed", "filtered", "all"]),
+  metricsFilter: enumCellSchema(["alerts", "trimmed", "filtered", "all"]),
   samples: integerCellSchema,
   bodyBytesPerSample: nonNegativeNumberCellSchema,
   wireBytesPerSample: nonNegativeNumberCellSchema

@@ -129,7 +129,9 @@ export function compareAutoscaler(catalog: Catalog, {autoscalerLoad: runs}: Refe
 
 export function compareRemoteWrite(_catalog: Catalog, {remoteWriteLoad: runs}: Reference): Measured[] {
   return runs.flatMap((run) => {
-    const id = run.metricsFilter === "trimmed" ? "traffic/bytes-per-trimmed-write" : "traffic/bytes-per-remote-write";
+    const id = ["trimmed", "alerts"].includes(run.metricsFilter)
+      ? "traffic/bytes-per-trimmed-write"
+      : "traffic/bytes-per-remote-write";
     const {low, likely, high} = getRowById(traffic, id, TRAFFIC_FILE);
     return listComparisons("remoteWriteLoad", run, `${run.nodes} nodes, ${run.metricsFilter} metrics`, {
       "remote-write/bytes": [run.wireBytesPerSample, {low, likely, high}]

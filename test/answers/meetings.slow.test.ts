@@ -32,7 +32,7 @@ const common: ScenarioInput = {
   platform: "flux",
   centraliseMetrics: true,
   sizedFor: "first-order",
-  overrides: {"rule/trim-metrics": 0} // These cases arose with the metrics volume of 0.10.0.
+  overrides: {"rule/trim-metrics": 0, "rule/alert-metrics": 0} // These cases arose with the metrics volume of 0.10.0.
 };
 
 describe("a fleet that outgrows its hosts", () => {

@@ -1274,4 +1274,4 @@
     - '{"name":"Oracle Cloud","book":"oci","moves":"The management plane moves to Oracle Cloud; workload clusters stay","changes":{"priceBook":"oci"},"commitment":"on-demand","isLeading":false}'
   next: 2
   workload: "A cluster with 6 nodes is well within all limits. With 180 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /21 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
-measured: "Typical error: 3.5% on our benchmarks, 21% on third-party measurements. The worst prediction is 3× too low on our benchmarks, and 38× too low on third-party measurements. The predicted range misses 5 of our 500 measurements that have one, and 10 of 74 from third parties."
+measured: "Typical error: 3.5% on our benchmarks, 21% on third-party measurements. The worst prediction is 3× too low on our benchmarks, and 38× too low on third-party measurements. The predicted range misses 5 of our 506 measurements that have one, and 10 of 74 from third parties."

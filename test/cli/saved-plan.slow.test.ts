@@ -118,7 +118,7 @@ describe("a scenario file from 0.8.0", () => {
 });
 
 test("the notice for an earlier plan file compares the cost of the BOM that is printed", async () => {
-  const flags = `--clusters 300 --provider vsphere --centralize-metrics true --hosts new --sized-for first-order ${TODAY}`;
+  const flags = `--clusters 300 --provider vsphere --centralize-metrics true --set rule/alert-metrics=0 --hosts new --sized-for first-order ${TODAY}`;
   const {saved: _, ...plan} = JSON.parse((await commandLine(`plan ${flags} --format json`)).output);
   const {said} = await commandLine(`plan --scenario saved.json --format table ${TODAY}`, {
     "saved.json": JSON.stringify({...plan, version: 15})

@@ -1,6 +1,7 @@
 // Checks what the gate says if an approved plan fails only because this release sizes it differently.
 
 import {describe, expect, test} from "vitest";
+import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-defaults.js";
 import {commandLine, commandOutput} from "../support/cli-files.js";
 
 describe("a Flux plan on AWS", async () => {
@@ -27,7 +28,7 @@ describe("a Flux plan on AWS", async () => {
   });
 
   test.each([
-    ["this release approved it", LESS_CPU, 18, ""],
+    ["this release approved it", LESS_CPU, CURRENT_DEFAULTS_VERSION, ""],
     ["the fleet outgrew it", "", 17, "--clusters 900"],
     ["the settings changed", "", 17, "--applications-per-cluster 200"]
   ])("does not blame an upgrade if %s", async (_, approvedWith, version, flags) => {

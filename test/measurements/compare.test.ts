@@ -134,7 +134,7 @@ describe("the model, compared with benchmarks,", () => {
 
   test("is at most 15% above the series counts that were not used for calibration", () => {
     const heldOut = rows.filter(({id, checks}) => id.startsWith("workload-series-") && checks === "checked");
-    expect(heldOut.map(({errorPercent}) => errorPercent >= 0 && errorPercent < 15)).toEqual([true, true, true, true]);
+    expect(heldOut.map(({errorPercent}) => errorPercent >= 0 && errorPercent < 15)).toEqual(Array(6).fill(true));
   });
 
   test("never counts calibration data as an independent check", () => {
@@ -164,7 +164,7 @@ describe("the model, compared with benchmarks,", () => {
         fitted.length > 0 ||
         runs.some((run) => platformFits.includes(run)) ||
         thanosFits.includes(id) ||
-        /^acm-hub-\d+-(series|observability)|^workload-series-sidecars/.test(id);
+        /^acm-hub-\d+-(series|observability)|^workload-series-(sidecars|alerts-dense)/.test(id);
       expect(checks === "fitted", id).toBe(isFitted);
     }
   });

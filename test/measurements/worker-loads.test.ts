@@ -114,7 +114,7 @@ describe("the held-out runs", () => {
 
   test("are within 25%, apart from the four that benchmarks.md explains", () => {
     const misses = heldOut.filter(({predicted, measured}) => Math.abs(predicted.likely / measured - 1) > 0.25);
-    expect(heldOut).toHaveLength(15);
+    expect(heldOut).toHaveLength(16);
     expect(misses.map(({id}) => id)).toEqual([
       "flux-memory-large-fleet",
       "autoscaler-read-cpu-large-clusters",

@@ -45,5 +45,5 @@ prometheus:
             retryOnRateLimit: true
             maxShards: ((maxShards))
             maxSamplesPerSend: ((samplesPerRequest))
-          ((if isFiltered)): # only the metrics for standard node, workload and control plane dashboards and alerts; no histograms
+          ((if isFiltered)): # only the metrics for the standard alerts and main dashboards
             writeRelabelConfigs: ((relabelRules))

@@ -38,7 +38,7 @@ import {findLimitForcingMoreManagementClusters} from "../model/fleet/cluster-cou
 import type {UnpricedPlanWithSizingDetails} from "../model/fleet/size-fleet.js";
 import {findAverageRttMs} from "../model/placement/latency.js";
 import type {TraceablePlan} from "../model/plan/values.js";
-import {checkBucketSurvival, checkDownsampling, describeReplication} from "./metrics-history.js";
+import {checkAlertMetrics, checkBucketSurvival, checkDownsampling, describeReplication} from "./metrics-history.js";
 import {buildMetricsStorageSavingsNotice} from "./metrics-savings.js";
 import {createNotice} from "./notice.js";
 import {buildQuotaActionRequiredNotice, findUnknownQuotaName, isRemovedQuota} from "./open-quotas.js";
@@ -78,6 +78,7 @@ export function buildCapacityAndAssumptionNotices(
     checkCustomOperatorQueue(plan, sized, catalog),
     isSmallFleet(plan, catalog) && createNotice(catalog, "small-fleet"),
     !skipSlowNotes && checkSeriesEstimate(plan, catalog),
+    checkAlertMetrics(plan, catalog),
     checkDownsampling(plan, catalog),
     checkBucketSurvival(plan, catalog),
     describeReplication(plan, catalog),

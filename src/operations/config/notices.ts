@@ -7,7 +7,7 @@ import {compareVersions} from "../../lib/inputs/catalog/versions.js";
 import {getProviderControllerId, getProviderMetadata} from "../../lib/inputs/catalog/vocabulary.js";
 import {listFleetProviders} from "../../lib/inputs/scenario/region-providers.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
-import {checkDownsampling} from "../../lib/notices/metrics-history.js";
+import {checkAlertMetrics, checkDownsampling} from "../../lib/notices/metrics-history.js";
 import {allowsCompactClusters} from "../../lib/notices/topology-notices.js";
 import {buildVersionNotices} from "../../lib/notices/version-notices.js";
 import {findManagementClusterReplicaCounts} from "./bootstrap.js";
@@ -74,10 +74,10 @@ export function listConfigNotices(context: ConfigGenerationInputs): ConfigNotice
     hasNoMaker: hasHosted && !controlPlaneProvider,
     makers: controlPlaneProvider ? [controlPlaneProvider] : []
   }) as ConfigNotice[];
-  const retention = checkDownsampling(plan, context.catalog);
+  const metrics = [checkDownsampling(plan, context.catalog), checkAlertMetrics(plan, context.catalog)];
   return [
     ...listOtherProviderNotices(context),
-    ...(retention ? [{...retention, level: "warning" as const}] : []),
+    ...metrics.flatMap((notice) => (notice ? {...notice, level: "warning" as const} : [])),
     ...notices
   ];
 }

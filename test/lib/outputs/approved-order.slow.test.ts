@@ -16,6 +16,7 @@ import {USD} from "../../../src/lib/common/text/currency.js";
 import type {Approval} from "../../../src/lib/inputs/scenario/approval.js";
 import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
 import {validateScenario} from "../../../src/lib/inputs/scenario/file.js";
+import {applyLegacyDefaults} from "../../../src/lib/inputs/scenario/legacy-defaults.js";
 import {formatPurchaseOrderCsv} from "../../../src/lib/outputs/order.js";
 import type {PurchaseOrderRow} from "../../../src/lib/outputs/order-row.js";
 import {buildQuoteRequestRows} from "../../../src/lib/outputs/quote-request.js";
@@ -115,11 +116,12 @@ describe("approved servers", () => {
 });
 
 // Each release approved servers, VMs and instances at the end of December 2026.
-const released = ["0.5.0", "0.6.0", "0.7.0", "0.8.0"].flatMap((release) =>
-  readFileSync(`test/released/approvals-${release}.jsonl`, "utf8")
-    .trim()
-    .split("\n")
-    .map((line) => validateScenario(JSON.parse(line)))
+const released = ["0.5.0", "0.6.0", "0.7.0", "0.8.0"].flatMap(
+  (release) =>
+    readFileSync(`test/released/approvals-${release}.jsonl`, "utf8")
+      .trim()
+      .split("\n")
+      .map((line) => applyLegacyDefaults(validateScenario(JSON.parse(line)), 18)) // They were approved for the earlier metrics volume.
 );
 
 test.each(released)("approval %# from an earlier release stays in the files", (input) => {

@@ -7,7 +7,7 @@ import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
 import {findOverrideProblem} from "../../inputs/scenario/overrides/validate.js";
 import {isWithdrawnOverride} from "../../inputs/scenario/overrides/withdrawn.js";
-import {TRIM_METRICS_ID} from "../../model/demand/metrics-filter.js";
+import {ALERT_METRICS_ID, TRIM_METRICS_ID} from "../../model/demand/metrics-filter.js";
 import {plan} from "../../model/plan/plan.js";
 import {estimateCreationAndUpgradeTimes} from "../../model/rollout/rollout.js";
 import {listWarnings} from "../../notices/plan-notices.js";
@@ -40,7 +40,7 @@ export function findIneffectiveOverrides(input: ScenarioInput, catalog: Catalog,
   const isPlanSameWithout = createRemovalCheck(summarizePlan);
   const isForecastSameWithout = createRemovalCheck(summarizeForecast);
   const entered = entries.filter(
-    ([id, value]) => id !== TRIM_METRICS_ID && (value !== 0 || !LEGACY_SWITCHES.includes(id))
+    ([id, value]) => id !== TRIM_METRICS_ID && id !== ALERT_METRICS_ID && (value !== 0 || !LEGACY_SWITCHES.includes(id))
   );
   const candidates = entered.map(([id]) => id).filter((id) => isPlanSameWithout(id));
 

@@ -47,4 +47,4 @@ export function excludeForwardedSeries(query: string, scenario: {readonly centra
 }
 
 /** Matches a query that counts series, at the end of a message. */
-export const TRAILING_COUNT_QUERY: RegExp = /count\(\{\S+\}\)$/;
+export const TRAILING_COUNT_QUERY: RegExp = /count\(\{\S+\)$/;

@@ -22,7 +22,7 @@ import {
   getWorkloadWorkerVcpu,
   type ManagedMachineCountsByRole
 } from "../base/context.js";
-import {trimsMetrics} from "./metrics-filter.js";
+import {addsAlertMetrics, trimsMetrics} from "./metrics-filter.js";
 
 export const nodeSeriesFormula = formula("{machines} × ({series per node} + {vCPU per node} × {series per vCPU})");
 
@@ -54,22 +54,46 @@ function usesOpenShiftSeries({seriesEstimate, platform, hostedControlPlanes, ove
 
 const isOpenShiftCount = (id: string): boolean => id.startsWith("metrics/") && !isWithdrawnOverride(id);
 
+/** Returns the series of each API server, node, pod and additional container that pass the agents' filter. */
+function getSeriesPerUnit({
+  constant,
+  rule,
+  scenario
+}: ClusterContext): Record<"apiServer" | "node" | "pod" | "container", Operand> {
+  // A count that the user entered is complete, whatever the filter.
+  const isEntered = (id: string) => id in scenario.overrides;
+  const podId =
+    trimsMetrics(scenario) && !isEntered("constant/series-per-pod") ? "series-per-trimmed-pod" : "series-per-pod";
+
+  function includeAlerts(unit: string, table: "constant" | "rule", baseId: string, ...addedIds: string[]): Operand {
+    const read: (id: string) => Operand = table === "rule" ? rule : constant;
+    if (!addsAlertMetrics(scenario) || isEntered(`${table}/${baseId}`)) return read(baseId);
+    return figure(`Series per ${unit}`, "series", sumFormula, read(baseId), ...addedIds.map((id) => read(id)));
+  }
+  return {
+    apiServer: includeAlerts("API server", "constant", "series-per-api-server", "alert-series-per-api-server"),
+    node: includeAlerts("node", "constant", "series-per-node", "alert-series-per-node", "alert-series-per-kubelet"),
+    pod: includeAlerts("pod", "constant", podId, "alert-series-per-pod"),
+    container: includeAlerts("additional container", "rule", "series-per-container", "alert-series-per-container")
+  };
+}
+
 /** Estimates the filtered series from the counts that `npm run measure -- series` takes from real exporters. */
 function estimateKubernetesSeries(load: ManagedMachineCountsByRole, context: ClusterContext): Operand {
-  const {constant, rule, scenario} = context;
-  const isTrimmed = trimsMetrics(scenario) && !("constant/series-per-pod" in scenario.overrides);
+  const {constant, rule} = context;
+  const each = getSeriesPerUnit(context);
   const {clusters, workers, controlPlaneMachines} = load;
   const machines = figure("Machines in workload clusters", "machines")`${workers} + ${controlPlaneMachines}`;
 
   // A hosted control plane has no machines, and the agent scrapes it at one address.
   const apiServers = figure("Series from API servers", "series")`
-    max({clusters}${clusters}, {control plane machines}${controlPlaneMachines}) × {series per API server}${constant("series-per-api-server")}`;
+    max({clusters}${clusters}, {control plane machines}${controlPlaneMachines}) × {series per API server}${each.apiServer}`;
   const nodes = figure(
     "Series from nodes",
     "series",
     nodeSeriesFormula,
     machines,
-    constant("series-per-node"),
+    each.node,
     getWorkloadWorkerVcpu(context),
     rule("series-per-vcpu")
   );
@@ -79,9 +103,9 @@ function estimateKubernetesSeries(load: ManagedMachineCountsByRole, context: Clu
     podSeriesFormula,
     machines,
     constant("pods-per-node"),
-    constant(isTrimmed ? "series-per-trimmed-pod" : "series-per-pod"),
+    each.pod,
     constant("containers-per-pod"),
-    rule("series-per-container")
+    each.container
   );
   return figure("Series from workload clusters", "series", sumFormula, apiServers, nodes, pods);
 }

@@ -1,6 +1,14 @@
 // Defines the relabeling that the agent in a workload cluster applies before it sends a sample.
 
-import {CGROUP_METRICS_REGEX, KEPT_METRICS_REGEX} from "../../../lib/model/demand/metrics-filter.js";
+import {
+  ALERT_SERIES,
+  addsAlertMetrics,
+  BASE_METRICS_REGEX,
+  CGROUP_METRICS_REGEX,
+  type FilterSettings,
+  type SeriesSelector,
+  trimsMetrics
+} from "../../../lib/model/demand/metrics-filter.js";
 
 /** A rule has the fields of the Prometheus Operator's RelabelConfig. */
 export interface RelabelRule {
@@ -30,7 +38,7 @@ const shortenLabel = (label: string, regex: string): RelabelRule => ({
   targetLabel: label
 });
 
-const trimmingRules: readonly RelabelRule[] = [
+export const trimmingRules: readonly RelabelRule[] = [
   // A pod's cgroup repeats the sum of its containers. The pause container has an image, and dashboards count it.
   {action: "drop", sourceLabels: ["__name__", "container", "image"], regex: `${CGROUP_METRICS_REGEX};;`},
   // Random IDs do not compress. A prefix still separates a restarted container or a recreated pod from its predecessor.
@@ -44,8 +52,32 @@ const trimmingRules: readonly RelabelRule[] = [
   {action: "labeldrop", regex: "prometheus"}
 ];
 
+/** Relabeling has no "or", so each selector marks its series with this label. */
+const KEEP_LABEL = "__tmp_keep";
+
+function markSeries({name, labels = {}, except}: SeriesSelector): RelabelRule[] {
+  const patterns = [name, ...Object.values(labels)];
+  const mark: RelabelRule = {
+    action: "replace",
+    sourceLabels: ["__name__", ...Object.keys(labels)],
+    regex: patterns.length > 1 ? patterns.map((pattern) => `(${pattern})`).join(";") : name,
+    targetLabel: KEEP_LABEL,
+    replacement: "keep"
+  };
+  if (!except) return [mark];
+  return [mark, {action: "drop", sourceLabels: ["__name__", except.label], regex: `(${name});(${except.regex})`}];
+}
+
+const baseRules: readonly RelabelRule[] = [{action: "keep", sourceLabels: ["__name__"], regex: BASE_METRICS_REGEX}];
+
+const alertRules: readonly RelabelRule[] = [
+  ...[{name: BASE_METRICS_REGEX}, ...ALERT_SERIES].flatMap(markSeries),
+  {action: "keep", sourceLabels: [KEEP_LABEL], regex: "keep"},
+  {action: "labeldrop", regex: KEEP_LABEL}
+];
+
 /** Lists the rules for filtered metrics. Trimming also removes the series and labels that dashboards do not read. */
-export const listRelabelRules = (isTrimmed: boolean): RelabelRule[] => [
-  {action: "keep", sourceLabels: ["__name__"], regex: KEPT_METRICS_REGEX},
-  ...(isTrimmed ? trimmingRules : [])
+export const listRelabelRules = (settings: FilterSettings): RelabelRule[] => [
+  ...(addsAlertMetrics(settings) ? alertRules : baseRules),
+  ...(trimsMetrics(settings) ? trimmingRules : [])
 ];

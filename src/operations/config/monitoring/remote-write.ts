@@ -6,7 +6,6 @@ import {formatCount} from "../../../lib/common/text/format.js";
 import {getBundledScriptOrManifest} from "../../../lib/inputs/catalog/flags.js";
 import {getModelParameterRow} from "../../../lib/inputs/catalog/lookup.js";
 import {getLargestWorkers} from "../../../lib/inputs/scenario/fleet/profiles.js";
-import {trimsMetrics} from "../../../lib/model/demand/metrics-filter.js";
 import {estimateSeriesPerWorkloadCluster} from "../../../lib/model/demand/workload-series.js";
 import type {ConfigFile} from "../config-file.js";
 import {createSettingWithoutDefault} from "../config-file.js";
@@ -93,7 +92,7 @@ function generateProxyAndAgent(
     replicas: range(destinations).map((replica) => ({replica})),
     maxShards,
     samplesPerRequest: SAMPLES_PER_REQUEST,
-    relabelRules: listRelabelRules(trimsMetrics(scenario)),
+    relabelRules: listRelabelRules(scenario),
     outageHours: Math.ceil(getModelParameterRow(context.catalog, "metrics-outage-hours").value),
     isFiltered: scenario.metricsFilter === "filtered"
   });

@@ -67,7 +67,7 @@ describe("the reason for a tier", () => {
       ...twoRegions,
       machines: 9_000,
       centraliseMetrics: true,
-      overrides: {"rule/trim-metrics": 0}
+      overrides: {"rule/trim-metrics": 0, "rule/alert-metrics": 0}
     };
     const countPools = (machines: number) =>
       planBom({...fleet, machines}, onprem).ordered.bill.filter(({role}) => role === "observability").length;

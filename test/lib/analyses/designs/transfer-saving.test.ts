@@ -43,8 +43,9 @@ describe("a plan that 0.10.0 saved", () => {
   });
 
   test("gets the new rules as an offer", () => {
+    const trimmed = applyLegacyDefaults(fleet, 18);
     const offer = findTransferSavings(open(saved)).find(({id}) => id === "trim-metrics");
     expect(describeAgents({...saved, ...offer?.changes})).toEqual({series: withoutPods + 750 * 18.7, isTrimmed: true});
-    expect(offer?.design.tco).toBe(assessDesign(fleet, getCatalog(fleet), "2027-01-04").tco);
+    expect(offer?.design.tco).toBe(assessDesign(trimmed, getCatalog(trimmed), "2027-01-04").tco);
   });
 });

@@ -84,9 +84,10 @@ describe("the baseline's order", () => {
     judgeBaselineOrder(whatIf, summarizeBaselineOrder(forecast(baseline)), getCatalog(whatIf), TODAY);
 
   test("lasts as long as the runway of the same what-if after an approval", () => {
-    const approved = resize(approve(bank), 1.3);
+    // No order is due yet at this size. Otherwise, the Overview's runway would include it.
+    const approved = resize(approve(bank), 1.15);
     const [shortage] = buildOverviewPageGrowthForecast(forecast(approved)).shortages;
-    const verdict = judge(resize(bank, 1.3));
+    const verdict = judge(resize(bank, 1.15));
 
     expect(verdict.cover).toBe(`The ${servers} cover this fleet until ${formatForecastDate(shortage?.date ?? "")}.`);
     expect(verdict.next).toContain(formatForecastDate(findNextOrder(forecast(approved))?.deadline ?? ""));

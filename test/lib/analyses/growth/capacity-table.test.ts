@@ -17,7 +17,11 @@ describe("the capacity table", () => {
   });
 
   test("does not call the single compactor N+1", () => {
-    const cpu = forecastRemainingCapacity(forecast("example")).rows.find(({name}) => name === "Thanos node CPU");
+    // With this volume, the compactor is the busiest Thanos node.
+    const input = {...referenceCases.example().input, overrides: {"rule/alert-metrics": 0}};
+    const cpu = forecastRemainingCapacity(forecastGrowth(input, onprem, "2027-01-01")).rows.find(
+      ({name}) => name === "Thanos node CPU"
+    );
     expect(cpu?.note).toMatch(/^Compactors have no spare node/);
   });
 });

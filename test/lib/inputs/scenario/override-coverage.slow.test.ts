@@ -81,6 +81,7 @@ const scenarios: ScenarioInput[] = [
 const readElsewhere = [
   "rule/memory-kept",
   // These apply only with an override, which workload-series.test.ts checks.
+  "rule/alert-metrics",
   "rule/trim-metrics",
   "constant/series-per-pod",
   "rule/ceph-node-tb" // It applies only if it is overridden, which ceph.test.ts checks.

@@ -20,7 +20,7 @@ kube_pod_info{pod="b"} 1
 container_memory_working_set_bytes{pod="a",container="app"} 1
 node_load1 1
 container_memory_working_set_bytes{pod="a",id="/kubepods/a"} 1
-node_load15 1
+node_load1_custom 1
 node_network_up 1
 apiserver_request_duration_seconds_bucket{le="1"} 1
 `;

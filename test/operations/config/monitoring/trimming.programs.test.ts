@@ -8,6 +8,7 @@ import {afterAll, beforeAll, describe, expect, test} from "vitest";
 import {parse} from "yaml";
 import {openWorkspace, reserveFreePort, waitUntil} from "../../../../lab/processes.js";
 import {toPrometheusRule} from "../../../../lab/remote-write-load.js";
+import {trimmingRules} from "../../../../src/operations/config/monitoring/relabeling.js";
 import {generateRemoteWriteFiles} from "../../../../src/operations/config/monitoring/remote-write.js";
 import {fleetContextFor} from "../../../support/fleet-context.js";
 import {queryLabels, startPrometheus} from "../../../support/workload-metrics.js";
@@ -110,8 +111,8 @@ async function evaluate(url: string, query: string): Promise<Record<string, stri
 beforeAll(async () => {
   const [, agent] = generateRemoteWriteFiles(fleetContextFor({clusters: 6, centraliseMetrics: true}));
   const {remoteWrite, additionalArgs} = parse(parse(agent?.text ?? "").spec.valuesTemplate).prometheus.prometheusSpec;
-  // The first rule selects the metrics. Without it, the test also covers those that a user may add.
-  const rules = remoteWrite[0].writeRelabelConfigs.slice(1).map(toPrometheusRule);
+  // The earlier rules select the metrics, and have their own test. Without them, this one covers those that a user adds.
+  const rules = remoteWrite[0].writeRelabelConfigs.slice(-trimmingRules.length).map(toPrometheusRule);
 
   // Every series has its own value, which grows with each scrape.
   let scrapes = 0;

@@ -39,6 +39,7 @@ const specialBounds: Readonly<Record<string, Partial<OverrideBounds>>> = {
   "constant/manager-memory-at-rest": fraction,
   "layout/move-limit-holds": fraction,
   "layout/sites": {max: 9},
+  "rule/alert-metrics": {min: 0, max: 1, integer: true},
   "rule/ceph-copies": {min: 0, max: 9, integer: true},
   "rule/control-plane-nodes": {min: 3, max: 9},
   "rule/data-foundation-memory": {min: 0},

@@ -87,9 +87,9 @@ describe("the range of the series count", () => {
   });
 
   test("is the one in the note", () => {
-    // Likely: 3 × 200 + 6 × (50 + 8 × 8 + 30 × 18.7). Low: 3 × 100 + 6 × (40 + 4 × 8 + 15 × 14.6).
-    // High: 3 × 600 + 6 × (70 + 16 × 8 + 60 × (21 + 2 × 9)).
+    // Likely: 3 × 350 + 6 × (173 + 8 × 8 + 30 × 25). Low: 3 × 200 + 6 × (135 + 4 × 8 + 15 × 20.3).
+    // High: 3 × 1,000 + 6 × (250 + 16 × 8 + 60 × (38 + 2 × 10)).
     const notices = listNotices(plan({...central, clusters: 100, machines: 600}, catalog));
-    expect(notices.find(({code}) => code === "series-not-measured")?.message).toMatch(/4,700.*2,000 to 17,000/);
+    expect(notices.find(({code}) => code === "series-not-measured")?.message).toMatch(/7,000.*3,400 to 26,000/);
   });
 });
