@@ -9,12 +9,12 @@ if [[ -e ${BASH_SOURCE[0]%variables.sh}values.sh ]]; then . "${BASH_SOURCE[0]%va
 # From the plan
 ((if gates)) export ((gates))
 ((ofInstaller))
-((if !ofInstaller)) provider=((provider))
-((if !ofInstaller)) provider_version=((providerVersion))
-((if !ofInstaller)) providers=((providers))
+provider=((provider))
+((if !isInstaller)) provider_version=((providerVersion))
+((if !isInstaller)) providers=((providers))
 sites=((sites))
 namespaces=((namespaces))
-((if ofInstaller)) workspaces=((workspaces))
+((if isInstaller)) workspaces=((workspaces))
 sizes=((sizes)) # name, control plane machines, workers
 available=((available))
 timeout=((timeout))

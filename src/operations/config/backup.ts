@@ -13,8 +13,9 @@ import {
   formatShardControllerNamespace,
   hasStackedEtcd,
   isFleetTooSmallToNeedTuning,
-  listShardNumbers,
-  listWorkloadClusterNamespaces
+  listBackupNamespaces,
+  listManagementClusterLocations,
+  listShardNumbers
 } from "./context.js";
 import {listCapiControllerDeployments} from "./providers.js";
 import {renderScriptFile, renderTextTemplate} from "./template-renderer.js";
@@ -29,7 +30,7 @@ export function generateBackupFiles(
   context: ConfigAndAlertGenerationInputs,
   includeComparison = !isVerifiedManually(context)
 ): ConfigFile[] {
-  const namespaces = `(${listWorkloadClusterNamespaces(context).join(" ")})`;
+  const namespaces = `(${listBackupNamespaces(context).join(" ")})`;
   return [
     generateBackupReadme(context, includeComparison),
     renderScriptFile("backup/clusters.sh", context, {planned: {left: namespaces}}),
@@ -105,6 +106,7 @@ function generateBackupReadme(context: ConfigAndAlertGenerationInputs, includeCo
   const params = {
     days: getModelParameterRow(context.catalog, "backup-snapshots").value,
     ...Object.fromEntries(SNAPSHOT_GRANT_CLOUDS.map((name) => [name, name === cloud])),
+    site: listManagementClusterLocations(context.plan)[0]?.id,
     usesAccessKey: !cloud,
     oci: context.plan.scenario.provider === "oci",
     compares: includeComparison,
@@ -114,8 +116,8 @@ function generateBackupReadme(context: ConfigAndAlertGenerationInputs, includeCo
     own: !context.plan.scenario.managedControlPlane,
     stacked: !deploysExternalEtcd(context),
     program: restoreProgram(context),
-    namespaces: listWorkloadClusterNamespaces(context).join(", "),
-    words: listWorkloadClusterNamespaces(context).join(" ")
+    namespaces: listBackupNamespaces(context).join(", "),
+    words: listBackupNamespaces(context).join(" ")
   };
   return createConfigFile({
     path: "backup/README.md",

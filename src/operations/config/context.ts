@@ -12,6 +12,7 @@ import type {BomPlan} from "../../lib/model/plan/bom-plan.js";
 import {findLargestManagementClusterDemand, listManagementClusterDemands} from "../../lib/model/plan/hardware.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import {countPlanWorkspaces} from "../../lib/model/plan/workspaces.js";
+import {coversRegion} from "./folder-scope.js";
 import type {DeploymentConfigTables} from "./tables.js";
 
 /** The plan, data tables and component versions that configuration files are generated from. */
@@ -31,6 +32,10 @@ export interface ConfigGenerationInputs {
   readonly addresses?: ReadonlyMap<string, readonly string[]>;
   /** Whether on-premises ingesters stay in one StatefulSet. */
   readonly omitsHostGroups?: boolean;
+  /** The NKP workspaces that an existing folder has beyond the planned ones. */
+  readonly keptWorkspaces?: readonly string[];
+  /** The other namespaces that an existing folder backs up. They get no new clusters. */
+  readonly keptBackups?: readonly string[];
 }
 
 /**
@@ -82,6 +87,12 @@ export const findPlatformInstaller = (
   context: Pick<ConfigGenerationInputs, "plan" | "tables">
 ): PlatformSetup["installer"] => findPlatformSetupInstructions(context)?.installer;
 
+/** Returns whether the user must run the platform's installer, because the scripts cover it only on another provider. */
+export function needsManualInstall(context: Pick<ConfigGenerationInputs, "plan" | "tables">): boolean {
+  const installer = findPlatformInstaller(context);
+  return installer !== undefined && installer.provider !== context.plan.scenario.provider;
+}
+
 /** Returns the BOM lines of the largest management cluster that have at least one node. */
 export const listLargestManagementClusterBomLines = ({
   plan
@@ -110,14 +121,14 @@ export const isFleetTooSmallToNeedTuning = (context: Pick<ConfigGenerationInputs
 
 const DEFAULT_NAMESPACE = "fleet-clusters";
 
+type NamespaceInputs = Pick<ConfigGenerationInputs, "plan" | "catalog" | "tables" | "keptWorkspaces">;
+
 /**
  * Returns the management cluster namespaces that hold the workload clusters' Cluster API objects: one per controller
  * shard, plus NKP's workspaces if NKP installs the cluster. With neither, returns enough namespaces to stay
  * within the Kubernetes scalability thresholds.
  */
-export function listWorkloadClusterNamespaces(
-  context: Pick<ConfigGenerationInputs, "plan" | "catalog" | "tables">
-): string[] {
+export function listWorkloadClusterNamespaces(context: NamespaceInputs): string[] {
   const shards = listShardNumbers(context).map(formatShardWatchNamespace);
   const workspaces = listWorkspaces(context);
   if (workspaces.length) return [...workspaces, ...shards];
@@ -127,12 +138,17 @@ export function listWorkloadClusterNamespaces(
 }
 
 /** Returns the namespaces of the NKP workspaces, starting with the default one. It is empty without NKP's installer. */
-export function listWorkspaces(context: Pick<ConfigGenerationInputs, "plan" | "catalog" | "tables">): string[] {
+export function listWorkspaces(context: NamespaceInputs): string[] {
   const installer = findPlatformInstaller(context);
   if (!installer) return [];
   const added = range(2, countPlanWorkspaces(context.plan) + 1).map((number) => `${DEFAULT_NAMESPACE}-${number}`);
-  return [installer.namespace, ...added];
+  return [installer.namespace, ...added, ...(context.keptWorkspaces ?? [])];
 }
+
+export const listBackupNamespaces = (context: ConfigGenerationInputs): string[] => [
+  ...listWorkloadClusterNamespaces(context),
+  ...(context.keptBackups ?? [])
+];
 
 /** Returns the controller shard numbers, starting at 1, or an empty list if the controllers are not sharded. */
 export const listShardNumbers = ({plan}: Pick<ConfigGenerationInputs, "plan">): number[] =>
@@ -173,8 +189,16 @@ export interface ManagementClusterLocation {
   clusters: number;
 }
 
-/** Returns each management cluster with its region and output directory. */
-export function listManagementClusterLocations(plan: Pick<Plan, "demand">): ManagementClusterLocation[] {
+/** Returns each management cluster that the folder sets up, with its region and output directory. */
+export const listManagementClusterLocations = (plan: Pick<Plan, "demand" | "scenario">): ManagementClusterLocation[] =>
+  listFleetLocations(plan).filter(({region}) => coversRegion(region, plan));
+
+/** Returns whether the fleet has several management clusters, so that scripts need the name of one. */
+export const hasSeveralManagementClusters = (plan: Pick<Plan, "demand">): boolean =>
+  listManagementClusterDemands(plan).length > 1;
+
+/** Returns every management cluster of the fleet, including those of other providers. */
+export function listFleetLocations(plan: Pick<Plan, "demand">): ManagementClusterLocation[] {
   const regions = [...new Set(listManagementClusterDemands(plan).map(({region}) => region))];
   const regionSlugs = new Map(toUniqueSlugs(regions).map((name, index) => [regions[index], name]));
   return listManagementClusterDemands(plan).map(({id, region, clusters}) => {
@@ -236,7 +260,8 @@ export const ETCD_METRICS_FILE_NAME = "etcd-metrics.yaml";
 
 export function hasStackedEtcd({plan}: Pick<ConfigGenerationInputs, "plan">): boolean {
   return (
-    !plan.scenario.managedControlPlane && plan.bill.some(({role, hostsEtcd}) => role === "control-plane" && hostsEtcd)
+    !plan.scenario.managedControlPlane &&
+    plan.bill.some(({role, region, hostsEtcd}) => role === "control-plane" && hostsEtcd && coversRegion(region, plan))
   );
 }
 

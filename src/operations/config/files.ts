@@ -28,7 +28,7 @@ import {
   findPlatformSetupInstructions,
   hasExternalEtcd,
   hasStackedEtcd,
-  listWorkloadClusterNamespaces
+  listBackupNamespaces
 } from "./context.js";
 import {
   generateApfManifest,
@@ -48,6 +48,7 @@ import {generatePlatformPodMemoryLimitScript} from "./controllers/memory-limits.
 import {generateClusterctlMetadataOverride} from "./controllers/metadata-override.js";
 import {listControllersWithPlannedSettings} from "./controllers/settings.js";
 import {generateGitOpsSyncManifest, generateGitOpsTree} from "./gitops.js";
+import {usesKeylessObjectStoreAuth} from "./monitoring/object-store.js";
 import {
   generateCommonManagementClusterManifests,
   generateMonitorAlertAndDashboardFiles,
@@ -56,11 +57,12 @@ import {
 } from "./monitoring/objects.js";
 import {generateEtcdScrapeConfigs, generatePrometheusManifests} from "./monitoring/prometheus.js";
 import {generateRemoteWriteFiles} from "./monitoring/remote-write.js";
-import {generateThanosFiles, generateThanosKustomizeTree, usesKeylessObjectStoreAuth} from "./monitoring/thanos.js";
+import {generateThanosFiles, generateThanosKustomizeTree} from "./monitoring/thanos.js";
 import {OPTIONAL_FILE_GROUPS, type OptionalFileGroupName} from "./optional-files.js";
 import {generateArgoCdHelmValues} from "./platform/argo-cd.js";
 import {generatePlatformChartFiles} from "./platform/charts.js";
 import {generateFluxResourcePatches} from "./platform/flux.js";
+import {generateDataStoreValues} from "./platform/kamaji.js";
 import {isAnyClusterCreatedByClusterApi} from "./providers.js";
 import {generateConfigReadme} from "./readme.js";
 import {collectDeploymentShellVariables, generateDeploymentScripts, type UserSuppliedShellVariable} from "./setup.js";
@@ -112,7 +114,7 @@ const generators: Readonly<Record<OptionalFileGroupName, FileGenerator>> = {
   compare: (context) => generateBackupFiles(context, true),
   velero: (context) => [
     renderManifestFile("backup/velero-schedule.yaml", context, {
-      params: {namespaces: listWorkloadClusterNamespaces(context)}
+      params: {namespaces: listBackupNamespaces(context)}
     })
   ],
   gitops: (context) => [
@@ -144,7 +146,11 @@ const clusterFiles: FileGenerator = (context) => [
  * installer, such as NKP, these are only the management cluster manifests, any added components and the backup files.
  */
 function generateRequiredFiles(context: ConfigAndAlertGenerationInputs): ConfigFile[] {
-  const platformFiles = [...generatePlatformChartFiles(context), ...generateFluxResourcePatches(context)];
+  const platformFiles = [
+    ...generatePlatformChartFiles(context),
+    ...generateFluxResourcePatches(context),
+    ...generateDataStoreValues(context)
+  ];
   if (findPlatformInstaller(context))
     return [...generateCommonManagementClusterManifests(context), ...platformFiles, ...generateBackupFiles(context)];
   const delivery = findPlatformSetupInstructions(context)?.delivery?.file;

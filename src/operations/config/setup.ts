@@ -27,9 +27,11 @@ import {
   findPlatformInstaller,
   findPlatformSetupInstructions,
   hasExternalEtcd,
+  hasSeveralManagementClusters,
   listManagementClusterLocations,
   listWorkloadClusterNamespaces,
-  listWorkspaces
+  listWorkspaces,
+  needsManualInstall
 } from "./context.js";
 import {listControllerServiceAccounts} from "./control-plane.js";
 import {
@@ -43,6 +45,7 @@ import {listControllersWithPlannedSettings} from "./controllers/settings.js";
 import {formatInstallerNodePools, formatInstallerPodLimit} from "./installer-pools.js";
 import {formatBucketVariableSuffix, listMetricsBuckets} from "./monitoring/ingestion.js";
 import {HEADROOM_MANAGED_PROMETHEUS_LABEL} from "./monitoring/objects.js";
+import {findAuthorityFolder} from "./monitoring/thanos.js";
 import {formatZoneVariableName, hasWorkerNodes, listZoneNumbers} from "./node-pools.js";
 import type {OptionalFileGroupName} from "./optional-files.js";
 import {generateArgoCdHelmValues} from "./platform/argo-cd.js";
@@ -88,7 +91,7 @@ export function generateDeploymentScripts(
 
 /** Returns the workload cluster sizes that cluster.sh can create. */
 export function listClusterSizesForCreateScript(context: ConfigAndAlertGenerationInputs): ClusterReplicaCounts[] {
-  if (!resolveInfrastructureProviderTemplates(context)) return [];
+  if (!resolveInfrastructureProviderTemplates(context) || needsManualInstall(context)) return [];
   return findHostedControlPlaneProvider(context)?.flavor
     ? listWorkloadClusterSizes(context.plan)
     : listClusterSizesNeedingTemplates(context);
@@ -109,17 +112,20 @@ function upScript(context: ConfigAndAlertGenerationInputs): ConfigFile {
   const accounts = managers.flatMap((controller) =>
     controller.manager === "infrastructure" ? listControllerServiceAccounts(controller, context) : []
   );
-  const severalSites = listManagementClusterLocations(plan).length > 1;
+  const severalSites = hasSeveralManagementClusters(plan);
   const charts = listPlatformHelmCharts(context);
+  const readPart = (name: string) => getBundledScriptOrManifest(tables.scripts, name).trimEnd();
 
   const params = {
     checks,
     hasMetadataOverride: generateClusterctlMetadataOverride(context).length > 0,
     hasPlatformCharts: charts.length > 0,
     podLimit: formatInstallerPodLimit(context),
-    license:
-      !findPlatformSetupInstructions(context)?.lacksPrometheus &&
-      getBundledScriptOrManifest(tables.scripts, "license-nkp.sh").trimEnd(),
+    buildsNodes: !needsManualInstall(context),
+    checkNutanix: readPart("check-nkp.sh"),
+    createCluster: readPart("create-nkp.sh"),
+    addPools: readPart("add-pools-nkp.sh"),
+    license: !findPlatformSetupInstructions(context)?.lacksPrometheus && readPart("license-nkp.sh"),
     hasCertManager: charts.some(({id}) => id === "cert-manager"),
     findsImage: listClusterSizesNeedingTemplates(context).length > 0 && findsImage,
     signIn,
@@ -131,6 +137,7 @@ function upScript(context: ConfigAndAlertGenerationInputs): ConfigFile {
     hasOwnEtcd: hasExternalEtcd(context),
     hasLoadBalancers: usesThanos(plan),
     hasMetricsScript: usesThanos(plan),
+    authorityFolder: findAuthorityFolder(context),
     tools: tools.join(" "),
     accounts: accounts.map(({namespace, name}) => `${namespace}:${name}`).join(" "),
     hostOperator: bareMetalOperator && `${bareMetalOperator.namespace} wait deployment ${bareMetalOperator.deployment}`,
@@ -139,9 +146,7 @@ function upScript(context: ConfigAndAlertGenerationInputs): ConfigFile {
     severalSites,
     platform: listPlatformInstallCommands(context),
     ownPrometheus: HEADROOM_MANAGED_PROMETHEUS_LABEL,
-    snapshotTarget: plan.scenario.managedControlPlane
-      ? undefined
-      : getBundledScriptOrManifest(tables.scripts, "backup/snapshot-target.sh").trimEnd(),
+    snapshotTarget: plan.scenario.managedControlPlane ? undefined : readPart("backup/snapshot-target.sh"),
     hasClusterScript: listClusterSizesForCreateScript(context).length > 0
   };
   return renderScriptFile(findPlatformInstaller(context) ? "up-nkp.sh" : "up.sh", context, {
@@ -222,7 +227,11 @@ function variablesFile(
       formatShellExport(name, defaultValue)
     ]),
     gates: installer ? "" : listFeatureGates(groups, context).join(" "),
-    ofInstaller: installer && renderParsedYamlTemplate(installer.variables, formatInstallerNodePools(context)),
+    isInstaller: installer !== undefined,
+    ofInstaller:
+      installer && !needsManualInstall(context)
+        ? renderParsedYamlTemplate(installer.variables, formatInstallerNodePools(context))
+        : undefined,
     provider: plan.scenario.provider,
     providerVersion: providerController ? resolveControllerRelease(providerController, catalog) : "",
     providers: formatBashArray(plan.management.shards > 1 ? [] : providers),
@@ -275,7 +284,9 @@ export function collectDeploymentShellVariables(
     ...(resolveInfrastructureProviderTemplates(context)?.asks ?? [])
   ];
   const names = new Set([
-    ...(findPlatformSetupInstructions(context)?.asks ?? []),
+    ...(needsManualInstall(context)
+      ? ["MANAGEMENT_CLUSTER_NAME"]
+      : (findPlatformSetupInstructions(context)?.asks ?? [])),
     ...(findPlatformInstaller(context) ? [] : providerVariables),
     ...(context.plan.scenario.managedControlPlane ? [] : ["ETCD_SNAPSHOT_TARGET"]),
     ...(planned.some(({path}) => path === "platform.sh") ? ["SKIP_COMPONENTS"] : []),
