@@ -1,4 +1,4 @@
-// Stores each scenario of `npm run diff` in every way, and checks that it opens as the same plan.
+// Stores scenarios of `npm run diff` in every way, and checks that each opens as the same plan.
 
 import {describe, expect, test} from "vitest";
 import {generateScenarios} from "../scripts/diff/scenarios.js";
@@ -20,20 +20,8 @@ function summarize(scenario: ScenarioInput) {
   };
 }
 
-/** Some generated scenarios choose hardware that their provider lacks, which the library refuses. */
-function isAccepted(scenario: ScenarioInput): boolean {
-  try {
-    return Boolean(plan(scenario, options));
-  } catch {
-    return false;
-  }
-}
-
-const scenarios = generateScenarios().filter(isAccepted);
-
-test("covers nearly all generated scenarios", () => {
-  expect(scenarios.length).toBeGreaterThan(280);
-});
+/** Each scenario takes six forecasts, so the suite checks every sixth. STORED_PLANS=all checks all of them. */
+const scenarios = generateScenarios().filter((_, index) => process.env.STORED_PLANS === "all" || index % 6 === 0);
 
 describe.each(scenarios.map((scenario) => [JSON.stringify(scenario), scenario] as const))("%s", (_, scenario) => {
   test("is the same plan as a link, a file or a plan's scenario", () => {

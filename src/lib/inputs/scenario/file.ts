@@ -97,7 +97,7 @@ export function parseScenarioObject(
   if (typeof comparison !== "string")
     throw new Error("comparison must be the text that Save to file wrote, or be omitted");
 
-  const parsed = {...parseSettings(written, readVersion(content), catalog), ...(comparison && {comparison})};
+  const parsed = {...parseSettings(restoreEstimates(written), readVersion(content), catalog), ...(comparison && {comparison})};
   const record = toRecord(saved);
   if (saved === undefined || saved === null || !catalog) return parsed;
 
@@ -109,6 +109,12 @@ export function parseScenarioObject(
     ...parsed,
     ...(isIntact ? {input: attachResult(parsed.input, record, catalog)} : dropRecord(parsed.input, record))
   };
+}
+
+/** Resets the numbers that a plan calculated to "auto", unless they were edited since. */
+function restoreEstimates({estimates, ...settings}: Readonly<Record<string, unknown>>): Record<string, unknown> {
+  const unedited = Object.entries(isObject(estimates) ? estimates : {}).filter(([key, n]) => settings[key] === n);
+  return {...settings, ...Object.fromEntries(unedited.map(([key]) => [key, "auto"]))};
 }
 
 /** Returns the part of a scenario file or plan file whose change drops its recorded result. */
@@ -160,7 +166,7 @@ function extractPlanScenario(
   if (!isObject(scenario)) throw new Error("is a plan without a scenario field");
 
   const autoEntries = Array.isArray(auto) ? auto.map((name) => [name, "auto"]) : [];
-  const {saved: _saved, version: _version, ...settings} = scenario;
+  const {saved: _saved, version: _version, estimates: _estimates, ...settings} = scenario;
   const planned = validateScenario({...settings, ...Object.fromEntries(autoEntries)}, catalog);
   const stated = version <= 11 ? omitRedefinedDefaults(planned) : planned;
   // A plan from the library records no version, but every plan lists the components that it was sized with.

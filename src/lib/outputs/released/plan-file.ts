@@ -58,6 +58,8 @@ export interface PlanFile extends PlanV2 {
     readonly classes: readonly RoundedProfile[];
     /** The version of the defaults, so that these settings mean the same outside the plan. */
     readonly version: number;
+    /** The numbers that replaced "auto". A setting that still has its number is calculated again when it is read. */
+    readonly estimates: Readonly<Partial<Record<ResolvedAutoField, number>>>;
   } & Scenario &
     Readonly<Record<ResolvedAutoField, number>>;
   /** The scenario fields that were left at "auto". In `scenario`, they hold the numbers that the plan calculated. */
@@ -129,7 +131,8 @@ export function buildPlanFile(
   const resolved = lazy(() => resolveAutoFields(plan.scenario, catalog));
   const scenario = lazy(() => {
     const dated = today ? pinDatedGrowth(resolved().scenario, catalog, today) : resolved().scenario;
-    return {...toJsonForm(dated), saved: null};
+    const estimates = Object.fromEntries(resolved().auto.map((key) => [key, resolved().scenario[key]]));
+    return {...toJsonForm(dated), estimates, saved: null};
   });
   const seal = () =>
     sealResult(

@@ -74,6 +74,12 @@ describe("a scenario that the library returns", () => {
     expect(parseScenario({...parseScenario(input), milestones}).mode).toBe("milestones");
   });
 
+  test("keeps a calculated number automatic, unless it is edited", () => {
+    const {scenario} = plan(input);
+    expect(parseScenario(scenario).seriesPerCluster).toBe("auto");
+    expect(parseScenario({...scenario, seriesPerCluster: 5_000}).seriesPerCluster).toBe(5_000);
+  });
+
   test("keeps the workspaces of an NKP Starter plan through validation", () => {
     const fleet = {clusters: 300, platform: "nkp-starter"} as const;
     expect(bom(parseScenario(plan(fleet).scenario))).toEqual(bom(fleet));
