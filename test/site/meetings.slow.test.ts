@@ -34,7 +34,7 @@ test("after an approval, the fleet table is clear of its message, and asks for n
 });
 
 test("a chosen layout is still named after it becomes the baseline", async () => {
-  await replay("Insurer; layout Regional; pin; check leftovers");
+  await replay("Insurer; layout Regional with failover; pin; check leftovers");
 });
 
 describe("chosen hardware", () => {

@@ -30,7 +30,7 @@ describe("scenario comparison in the decision memo", () => {
     const {page, problems} = await visit(`pages/memo?${rancher}&d.layouts=false`);
     await page.getByRole("heading", {name: "Failure impact"}).waitFor();
     expect(await options(page).count()).toBe(0);
-    expect(await page.locator(".memo-summary").textContent()).toMatch(/^Biggest risk: No failover capacity\. If /);
+    expect(await page.locator(".memo-summary").textContent()).toMatch(/^Selected design: 4 management clusters/);
 
     await setClusters(page, 700);
     await expect.poll(() => optionNames(page), slow).toEqual(["A: 350 clusters", "B: 700 clusters"]);
@@ -192,7 +192,7 @@ describe("printing", () => {
       await page
         .getByRole("textbox", {name: "Rationale"})
         .fill("We accept the failover risk until the next expansion.");
-      await page.getByText("Recommended").waitFor({timeout: 90_000});
+      await page.getByText(/^Recommended/).waitFor({timeout: 90_000});
       await waitUntilStable(page);
       expect(await page.locator("#risks li").count()).toBe(3);
 

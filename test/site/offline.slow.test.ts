@@ -96,7 +96,7 @@ describe("recovery without a reload", () => {
       await page.context().unroute(file);
       await enter(page, "Workload clusters", "14");
       await revealSection(page, "layouts");
-      await expect.poll(() => page.locator(".layouts").textContent()).toContain("Compact");
+      await expect.poll(() => page.locator(".layouts").textContent()).toContain("Several with failover");
       expect(await page.locator(".unloaded, .observablehq--error").count()).toBe(0);
     }
   );

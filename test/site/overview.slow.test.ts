@@ -115,8 +115,10 @@ describe("the Overview page", () => {
   test("lowers the TCO by the stated amount when a lower-cost option is selected", async () => {
     const {page, problems} = await visit("?clusters=15&provider=hetzner", {folded: false});
     await revealSection(page, "layouts");
-    const [saving] = /−\$[\d,]+/.exec(await textOf(page, ".ways-to-save li:has-text('Compact')")) ?? ["a saving"];
-    await page.getByRole("checkbox", {name: "Compact topology"}).check();
+    const [saving] = /−\$[\d,]+/.exec(await textOf(page, ".ways-to-save li:has-text('control plane nodes')")) ?? [
+      "a saving"
+    ];
+    await page.getByRole("checkbox", {name: "Run the platform on the control plane nodes"}).check();
     await page.getByRole("button", {name: "Apply 1 saving"}).click();
     await expect.poll(() => keyFigure(page, "3-year TCO"), {timeout: 10_000}).toContain(saving);
     expect(problems).toEqual([]);

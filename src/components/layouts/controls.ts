@@ -13,7 +13,7 @@ import type {OptionsResult} from "./table.js";
 
 /** Creates the download buttons. A file waits for the list, so it always has the labels of the current scenario. */
 export function createLayoutDownloads(): HTMLElement {
-  const load = async (depth: Depth) => {
+  const load = async (depth: Depth | "all") => {
     const {catalog, value} = await getScenarioStore();
     const [live, list] = await Promise.all([
       loadPricesAndComputePlan(catalog, value),

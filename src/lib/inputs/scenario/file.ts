@@ -97,7 +97,10 @@ export function parseScenarioObject(
   if (typeof comparison !== "string")
     throw new Error("comparison must be the text that Save to file wrote, or be omitted");
 
-  const parsed = {...parseSettings(restoreEstimates(written), readVersion(content), catalog), ...(comparison && {comparison})};
+  const parsed = {
+    ...parseSettings(restoreEstimates(written), readVersion(content), catalog),
+    ...(comparison && {comparison})
+  };
   const record = toRecord(saved);
   if (saved === undefined || saved === null || !catalog) return parsed;
 

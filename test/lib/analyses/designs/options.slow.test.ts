@@ -5,6 +5,7 @@ import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
 import {buildDecisionMemo} from "../../../../src/lib/analyses/compare/memo.js";
 import {assessDesign} from "../../../../src/lib/analyses/designs/assessment/assess.js";
 import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
+import {listAllOptions} from "../../../../src/lib/analyses/designs/options/all.js";
 import {type Depth, listOptions} from "../../../../src/lib/analyses/designs/options/list.js";
 import {
   findFailover,
@@ -30,8 +31,10 @@ import {inCities} from "../../../support/places.js";
 import {toOption} from "../../../support/priced.js";
 
 const today = "2026-12-29";
-const compare = (input: ScenarioInput, depth: Depth = "short") =>
-  runSteps(listOptions(createFleet(input, getCatalog(input), today), depth));
+const compare = (input: ScenarioInput, depth: Depth | "all" = "short") => {
+  const fleet = createFleet(input, getCatalog(input), today);
+  return runSteps(depth === "all" ? listAllOptions(fleet) : listOptions(fleet, depth));
+};
 const getRow = ({rows}: OptionList, name: string) => rows.find((row) => row.name === name) as Option;
 const listNames = ({rows}: OptionList) => rows.map(({name}) => name);
 const listTcos = ({rows}: OptionList) => rows.map(({name, offer}) => [name, offer.design.tco]);
