@@ -49,43 +49,6 @@
         next: Next management cluster
         obstacle: ""
       - letter: b
-        name: Several
-        money:
-          atStart: 0
-          ownAtStart: 0
-          eachMonth: 161.2
-          lastMonth: 161.2
-          amortizedMonthly: 559.9
-          ownEachMonth: 0
-          allMonths: 5803.2
-          later: 0
-          total: 5803.2
-          depreciation: 14353
-          tco: 20156
-          until: 2029-12-01
-          months: 36
-          toClusters: 104
-          servers: 0
-          isOnHosts: true
-          lacksNetwork: false
-          lacksLicences: true
-          missingLicenses: licenses
-          forGrowth: 0
-        actions:
-          - "Now: Reserve 88 vCPU, 352 GiB RAM and 2,040 GiB of disk (covers growth to December 2029). Today's 60 clusters already need this amount"
-        regionBlastRadius: 1
-        redundancyGap: ""
-        managedAfter:
-          - site
-          - management-cluster
-        losses:
-          site: No outage, but a shortfall of 16 vCPU at full load
-          management-cluster: 30 clusters unmanaged, RTO 36 min; manual failover
-          region: 60 clusters down; restore from backup
-        lasts: at 2,001 clusters
-        next: Next management cluster
-        obstacle: ""
-      - letter: c
         name: Several with failover
         money:
           atStart: 0
@@ -125,14 +88,15 @@
         obstacle: ""
     selected: 0
     fleet: 60 workload clusters with 1,200 machines
-    warnings:
-      - "Biggest risk: No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 81 min). With “Several with failover” (+$80/month; +$10,080 in 3-year TCO, including growth), the others take over in about 36 min without new hardware."
+    warnings: []
     missesRequirements: false
-    warnsOfRisk: true
+    warnsOfRisk: false
     remedies: []
     failover:
+      layout: multi
       survive: management-cluster
     decision: Approve $10,080 through December 2029 for one management cluster on Nutanix without failover capacity, and reserve 44 vCPU, 176 GiB RAM and 1,020 GiB of disk (covers growth to December 2029). Payments are $2,902 of that amount, and the rest is depreciation of existing hosts.
+    guideGap: For today's fleet, the unofficial NKP scaling guide gives 136 vCPU against Headroom's 44, because it uses fixed node sizes per scale tier instead of the estimated load.
     excludedCosts:
       - $37/month, amortized, for Prism Central VMs.
       - "Not estimated: workload clusters, licenses, software support and staff."
@@ -316,7 +280,7 @@
     prices:
       - "Price book: on-premises, with Headroom's default prices. Price dates: undated."
       - "Price overrides: Server with two 48-core CPUs: $30,000."
-    recommendation: "Option A is selected: one management cluster on Nutanix, with a 3-year TCO of $10,080 before licenses. Today's fleet is 60 workload clusters with 1,200 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $10,076 higher before licenses. Unlike the selected option, it can recover from the failure of a management cluster without rebuilding its management plane, given enough spare hardware. Option C's 3-year TCO is $10,080 higher before licenses. Unlike the selected option, it can recover from the failure of a management cluster without rebuilding its management plane, given enough spare hardware."
+    recommendation: "Option A is selected: one management cluster on Nutanix, with a 3-year TCO of $10,080 before licenses. Today's fleet is 60 workload clusters with 1,200 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $10,080 higher before licenses. Unlike the selected option, it can recover from the failure of a management cluster without rebuilding its management plane, given enough spare hardware."
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, management continues with a shortfall of 8 vCPU at full load.
     - No outage, but a shortfall of 8 vCPU at full load
@@ -456,7 +420,7 @@
         losses:
           site: No outage, but a shortfall of 8 vCPU at full load
           management-cluster: 700 clusters unmanaged, RTO 2.4 h; restore from backup
-          region: 50% down, 50% unmanaged; management must be rebuilt
+          region: 50% down, 50% unmanaged; restored from a backup in 2.4 h
         lasts: at 1,001 clusters
         next: Next management cluster
         obstacle: ""
@@ -500,7 +464,7 @@
         losses:
           site: No outage, but a shortfall of 8 vCPU at full load
           management-cluster: 350 clusters unmanaged, RTO 64 min; manual failover requires more hardware
-          region: 50% down; no spare capacity to take over
+          region: 50% down; the others stay managed, but lack capacity for the rebuilt clusters
         lasts: at 2,001 clusters
         next: Next management cluster
         obstacle: ""
@@ -548,67 +512,22 @@
         lasts: at 1,001 clusters
         next: Next management cluster
         obstacle: ""
-      - letter: d
-        name: Hierarchical
-        money:
-          atStart: 0
-          ownAtStart: 0
-          eachMonth: 4074
-          lastMonth: 6156.1
-          amortizedMonthly: 4074
-          firstPeriod:
-            monthly: 4630.9
-            amortized: 4630.9
-          ownEachMonth: 0
-          allMonths: 201120
-          later: 0
-          total: 201120
-          depreciation: 0
-          tco: 201120
-          until: 2029-12-01
-          months: 36
-          toClusters: 1210
-          servers: 0
-          isOnHosts: false
-          lacksNetwork: false
-          lacksLicences: true
-          missingLicenses: licenses
-          forGrowth: 0
-        actions:
-          - "Now: Launch 11 × m6a.xlarge and 10 × m6a.2xlarge. This covers the 767 clusters of the first purchase period"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,636 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,115 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Repeat the regional requests in every other region. Workers are assumed to have 8 vCPU. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
-          - "By June 2027: Order 6 × m6a.2xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in September 2027, at 792 workload clusters. That is within the purchase period that starts in June 2027. This order is sized for growth to 840 clusters (December 2027)"
-          - "By December 2027: Order 1 × m6a.xlarge. Fleet controller CPU runs out in June 2028, at 915 workload clusters. That is within the purchase period that starts in December 2027. This order is sized for growth to 920 clusters (June 2028)"
-          - "By December 2028: Order 2 × m6a.2xlarge. Platform worker memory runs out in January 2029, at 1,022 workload clusters. This order is sized for growth to 1,104 clusters (June 2029)"
-        regionBlastRadius: 0.5
-        redundancyGap: No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters.
-        managedAfter:
-          - site
-          - management-cluster
-          - region
-        losses:
-          site: No outage, but a shortfall of 8 vCPU at full load
-          management-cluster: 350 clusters unmanaged, RTO 64 min; manual failover requires more hardware
-          region: 50% down; no spare capacity to take over and rebuild the global tier
-        lasts: at 2,001 clusters
-        next: Next management cluster
-        obstacle: ""
     selected: 1
     fleet: 700 workload clusters with 14,000 machines in 2 regions
-    warnings:
-      - "Biggest risk: No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters. With “Regional with failover” (+$2,597/month; +$151,619 in 3-year TCO, including growth), the others take over in about 64 min without new hardware, and also have the capacity for a lost region."
+    warnings: []
     missesRequirements: false
-    warnsOfRisk: true
+    warnsOfRisk: false
     remedies: []
     failover:
       survive: region
     decision: Approve $173,151 through December 2029 for 2 management clusters in 2 regions on AWS (on demand) without failover capacity.
+    guideGap: ""
     excludedCosts:
       - "Not estimated: workload clusters, licenses, software support and staff."
     risks:
       - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters. With “Regional with failover” (+$2,597/month; +$151,619 in 3-year TCO, including growth), the others take over in about 64 min without new hardware, and also have the capacity for a lost region.
       - The fleet may not follow the forecast. The TCO assumes 1,210 clusters by December 2029, when the amortized cost is $1,948/month higher.
-      - Estimated prices account for $387/month, or 11% of the amortized cost. Get quotes before you order.
+      - Estimated prices account for $387/month, or 11% of the amortized cost. Get quotes before ordering.
     openIssues:
       - The load is estimated from benchmarks. Sizing determines $3,330/month, or 98% of the amortized cost. Confirm it with a scale test.
       - Provisioning concurrency is unknown for AWS. Creation and upgrade times assume 10 machines at a time.
@@ -790,7 +709,7 @@
             isDefault: true
     prices:
       - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices. Price dates: July 2024 to July 2026 (some sources give no date)."
-    recommendation: "Option B is selected: 2 management clusters in 2 regions on AWS (on demand), with a 3-year TCO of $173,151. Today's fleet is 700 workload clusters with 14,000 machines in 2 regions. Option A's 3-year TCO is $34,796 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option A, a region failure affects 100% of the fleet instead of 50%. Option C's 3-year TCO is $151,619 higher. Unlike the selected option, it has failover capacity. Option D's 3-year TCO is $27,970 higher."
+    recommendation: "Option B is selected: 2 management clusters in 2 regions on AWS (on demand), with a 3-year TCO of $173,151. Today's fleet is 700 workload clusters with 14,000 machines in 2 regions. Option A's 3-year TCO is $34,796 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option A, a region failure affects 100% of the fleet instead of 50%. Option C's 3-year TCO is $151,619 higher. Unlike the selected option, it has failover capacity."
   failure:
     - If a management cluster or a region fails, recovery requires more hardware. If a zone fails, management continues with a shortfall of 8 vCPU at full load.
     - No outage, but a shortfall of 8 vCPU at full load
@@ -925,110 +844,20 @@
         lasts: at 353 clusters
         next: Next management cluster
         obstacle: ""
-      - letter: b
-        name: Several
-        money:
-          atStart: 0
-          ownAtStart: 0
-          eachMonth: 48635
-          lastMonth: 80697
-          amortizedMonthly: 48635
-          firstPeriod:
-            monthly: 52398
-            amortized: 52398
-          ownEachMonth: 0
-          allMonths: 2362800
-          later: 0
-          total: 2362800
-          depreciation: 0
-          tco: 2362800
-          until: 2029-12-01
-          months: 36
-          toClusters: 259
-          servers: 0
-          isOnHosts: false
-          lacksNetwork: false
-          lacksLicences: true
-          missingLicenses: licenses
-          forGrowth: 0
-        actions:
-          - "Now: Launch 16 × Standard_D4s_v5 and 80 × Standard_D16s_v5. This covers the 164 clusters of the first purchase period"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,504 vCPU and 522 public IP addresses (staying within 10 public IP addresses would require 53 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,504 vCPU for your VM family. Workers are assumed to have 8 vCPU. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
-          - "By June 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 166 workload clusters. This order is sized for growth to 180 clusters (December 2027)"
-          - "By December 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 182 workload clusters. This order is sized for growth to 197 clusters (June 2028)"
-          - "By June 2028: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2028, at 200 workload clusters. That is within the purchase period that starts in June 2028. This order is sized for growth to 216 clusters (December 2028)"
-          - "By December 2028: Order 10 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029, at 216 workload clusters. This order is sized for growth to 237 clusters (June 2029)"
-          - "By June 2029: Order 10 × Standard_D16s_v5, and 6 × Standard_D8s_v5 to replace 6 × Standard_D4s_v5. Hosted control plane node CPU runs out in July 2029, at 238 workload clusters. This order is sized for growth to 259 clusters (December 2029)"
-        regionBlastRadius: 1
-        redundancyGap: No failover capacity. If a management cluster fails, 75 hosted control planes go down with it and must be restored from backups.
-        managedAfter:
-          - site
-        losses:
-          site: No outage, but a shortfall of 392 vCPU at full load
-          management-cluster: 75 clusters down; restore from backup
-          region: 150 clusters down; restore from backup
-        lasts: at 705 clusters
-        next: Next management cluster
-        obstacle: ""
-      - letter: c
-        name: Several with failover
-        money:
-          atStart: 0
-          ownAtStart: 0
-          eachMonth: 90400
-          lastMonth: 154020
-          amortizedMonthly: 90400
-          firstPeriod:
-            monthly: 97671
-            amortized: 97671
-          ownEachMonth: 0
-          allMonths: 4462600
-          later: 0
-          total: 4462600
-          depreciation: 0
-          tco: 4462600
-          until: 2029-12-01
-          months: 36
-          toClusters: 259
-          servers: 0
-          isOnHosts: false
-          lacksNetwork: false
-          lacksLicences: true
-          missingLicenses: licenses
-          forGrowth: 0
-        actions:
-          - "Now: Launch 6 × Standard_D8s_v5, 10 × Standard_D4s_v5 and 156 × Standard_D16s_v5. This covers the 164 clusters of the first purchase period"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 16,512 vCPU and 522 public IP addresses (staying within 10 public IP addresses would require 53 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 16,512 vCPU for your VM family. Workers are assumed to have 8 vCPU. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
-          - "By June 2027: Order 16 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 164 workload clusters. This order is sized for growth to 180 clusters (December 2027)"
-          - "By December 2027: Order 16 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 181 workload clusters. This order is sized for growth to 197 clusters (June 2028)"
-          - "By June 2028: Order 18 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2028, at 198 workload clusters. This order is sized for growth to 216 clusters (December 2028)"
-          - "By December 2028: Order 20 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029, at 217 workload clusters. This order is sized for growth to 237 clusters (June 2029)"
-          - "By June 2029: Order 2 × Standard_D4s_v5 and 20 × Standard_D16s_v5, and 6 × Standard_D16s_v5 to replace 6 × Standard_D8s_v5. Hosted control plane node CPU runs out in July 2029, at 238 workload clusters. This order is sized for growth to 259 clusters (December 2029)"
-        regionBlastRadius: 1
-        redundancyGap: No failover capacity. If a management cluster fails, 75 hosted control planes go down with it and must be restored from backups.
-        managedAfter:
-          - site
-        losses:
-          site: No outage, but a shortfall of 744 vCPU at full load
-          management-cluster: 75 clusters down; restore from backup
-          region: 150 clusters down; restore from backup
-        lasts: at 353 clusters
-        next: Next management cluster
-        obstacle: ""
     selected: 0
     fleet: 150 workload clusters with 900 machines
-    warnings:
-      - "Biggest risk: No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups."
+    warnings: []
     missesRequirements: false
-    warnsOfRisk: true
+    warnsOfRisk: false
     remedies: []
     decision: Approve $2,299,919 through December 2029 for one management cluster on Azure (on demand) without failover capacity.
+    guideGap: ""
     excludedCosts:
       - "Not estimated: workload clusters, licenses, software support and staff."
     risks:
       - No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
       - The fleet may not follow the forecast. The TCO assumes 259 clusters by December 2029, when the amortized cost is $32,805/month higher.
-      - Estimated prices account for $3,893/month, or 8.4% of the amortized cost. Get quotes before you order.
+      - Estimated prices account for $3,893/month, or 8.4% of the amortized cost. Get quotes before ordering.
     openIssues:
       - The load is estimated from benchmarks. Sizing determines $46,569/month, or 100% of the amortized cost. Confirm it with a scale test.
       - Hosted control planes require 72 dedicated nodes. API load from their operators is not modeled. In a public report on 440 hosted clusters, API servers with 64 GiB ran out of memory.
@@ -1213,7 +1042,7 @@
             isDefault: true
     prices:
       - "Price book: Azure (eastus2), on demand, with Headroom's default prices. Price dates: August 2023 to June 2026 (some sources give no date)."
-    recommendation: "Option A is selected: one management cluster on Azure (on demand), with a 3-year TCO of $2,299,919. Today's fleet is 150 workload clusters with 900 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $62,893 higher. Option C's 3-year TCO is $2,162,716 higher."
+    recommendation: "Selected design: one management cluster on Azure (on demand), with a 3-year TCO of $2,299,919. Today's fleet is 150 workload clusters with 900 machines."
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, management continues with a shortfall of 372 vCPU at full load.
     - No outage, but a shortfall of 372 vCPU at full load

@@ -459,7 +459,7 @@ function renderStatusTag(state: "down" | "unmanaged"): HTMLElement {
 }
 
 function describeBlastRadius(blastRadius: RegionBlastRadius | undefined): ElementChild {
-  if (!blastRadius) return el("small", "", "Click a region to see its blast radius.");
+  if (!blastRadius) return el("small", "", "Click a region for its blast radius.");
   const {region, down, unmanaged, share, failsOver, losesGlobalTier, losesMetricsHistory} = blastRadius;
   return [
     el("b", "", `If ${region} fails: `),

@@ -2,7 +2,8 @@
 
 import type {RiskWithRemedy} from "../../lib/analyses/decision/remedies.js";
 import type {Offer} from "../../lib/analyses/designs/offers/offer.js";
-import {findRemedy, offerOption} from "../../lib/analyses/designs/options/rows.js";
+import {offerOption} from "../../lib/analyses/designs/options/rows.js";
+import {isSameData} from "../../lib/common/engine/memoize-by-value.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {createApplyButton} from "../designs/apply-button.js";
 import {dimElementWhenStale, el} from "../dom.js";
@@ -25,8 +26,7 @@ export function renderDesignOffer({options, risk, saving}: Results): HTMLElement
   if (!best) return saving?.value ? renderOffer("", saving.value, ` ${saving.value.note}.`, saving) : "";
 
   // The lead already offers the remedy for its risk.
-  const remedy = risk?.value && !risk.value.remedy && findRemedy(risk.value.id, rows, options.catalog);
-  if (remedy && remedy.changes === best.offer.changes) return "";
+  if (risk?.value?.remedy && isSameData(risk.value.remedy.changes, best.offer.changes)) return "";
   return renderOffer("Recommended: ", offerOption(best, options.catalog), ` (${best.offer.shortPrice}).`, options);
 }
 

@@ -28,7 +28,7 @@ export function renderResourceUtilizationTable({value}: BackgroundCalculationRes
     };
   });
 
-  const element = renderTable("A resource runs out at the tick. Dates assume no added hardware.", cells, {
+  const element = renderTable("Ticks mark the limits without added hardware.", cells, {
     initialRows: 3
   });
   element.classList.replace("stacks", "utilization");

@@ -19,10 +19,10 @@ import {listHubNames} from "../../../model/placement/hubs.js";
 import {listLinks, listSlowLinks} from "../../../model/placement/latency.js";
 import {listRegionsAcrossEnvironments} from "../../../model/placement/placement.js";
 import {followsGeography, keepsLoadRule} from "../../../model/placement/rule.js";
-import type {Plan} from "../../../model/plan/plan.js";
 import {recordPlacement} from "../../../model/plan/saved-placement.js";
 import {assessDesign} from "../assessment/assess.js";
 import {findHubsInReach} from "../candidates/hubs.js";
+import {countMigrations} from "../candidates/migrations.js";
 import {automaticPlacement, type Fleet, isValid, omitUnchanged} from "../candidates/settings.js";
 import {mapInSteps, type Steps} from "../steps.js";
 import {type Offer, priceOffer} from "./offer.js";
@@ -85,20 +85,6 @@ function offerNearestHubs(fleet: Fleet): Offer[] {
     formerMs: ms !== undefined && formerMs !== ms && formerMs
   };
   return [toOffer("nearest", changes, params, fleet)];
-}
-
-/** Counts the workload clusters that another hub manages in a second plan of the same fleet. */
-export function countMigrations(before: Plan, after: Plan): number {
-  const listRegions = ({management}: Plan, name: string) =>
-    (management.environments?.find((subfleet) => subfleet.name === name) ?? management).regions;
-  const subfleets = before.management.environments?.map(({name}) => name) ?? [""];
-  return sum(subfleets, (name) =>
-    sum(listRegions(before, name), (region) =>
-      listRegions(after, name).some((other) => other.name === region.name && other.managedFrom === region.managedFrom)
-        ? 0
-        : region.workloadClusters
-    )
-  );
 }
 
 /** Offers another home if the fleet then needs fewer hubs to stay within the longest round trip. */

@@ -9,8 +9,8 @@ import {getMaxRttMs} from "../../../model/base/round-trips.js";
 import {keepsLoadRule} from "../../../model/placement/rule.js";
 import {hasRequirements} from "../assessment/requirements.js";
 import {survivedFailureLabels} from "../assessment/survival.js";
+import {countMigrations} from "../candidates/migrations.js";
 import type {Fleet} from "../candidates/settings.js";
-import {countMigrations} from "../offers/placement.js";
 import {hasAutomaticLayout} from "./arrangements.js";
 import {covers, hasSmallerBlastRadius, isNearer, type Outcome, qualifies, rankLevel, savesEnough} from "./outcomes.js";
 
