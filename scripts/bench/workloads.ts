@@ -153,6 +153,9 @@ export function getDesignBudget(work: WorkloadName, {input, today}: DatedPlan): 
   // The capacity of each order takes a search, and the approved Bank has a third order at some stops.
   if (input.approved && work === "forecast with its capacity") return 75;
   if (input.approved && work === "Layouts") return 170;
+  // Data transfer can be over a quarter of such a plan's TCO, and the offer to lower it takes two more forecasts.
+  if (input.centraliseMetrics && resolvePriceBookId(input) !== "onprem" && work === "Overview")
+    return designBudgets.Overview + 2 * DESIGNS_PER_FORECAST;
   if (input.survive === "region" && resolvePriceBookId(input) !== "onprem" && work === "Cost") return 350;
   return designBudgets[work];
 }
