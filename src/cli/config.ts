@@ -4,13 +4,13 @@ import {formatActionWithDeadlineAndReason} from "../lib/analyses/growth/actions.
 import {formatCount} from "../lib/common/text/format.js";
 import {withErrorPrefix} from "../lib/common/text/parse.js";
 import {toFlagName} from "../lib/inputs/scenario/fields.js";
-import {toJsonForm} from "../lib/inputs/scenario/fleet/json-form.js";
 import {applyOverrides} from "../lib/inputs/scenario/overrides/apply.js";
 import {completeScenario} from "../lib/inputs/scenario/scenario.js";
 import {specifiesGrowth, withFleetSize} from "../lib/model/fleet/projection.js";
 import {planBom} from "../lib/model/plan/bom-plan.js";
 import {listManagementClusterDemands} from "../lib/model/plan/hardware.js";
 import {buildExportedGrowthForecast} from "../lib/outputs/released/exported-forecast.js";
+import {toJsonForm} from "../lib/outputs/released/scenario-json.js";
 import {type VersionsToValidateAgainst, validateFlagsAndServiceAccounts} from "../operations/config/check/check.js";
 import type {ConfigAndAlertGenerationInputs, TargetComponentVersions} from "../operations/config/context.js";
 import {diffConfigFiles, generateConfigFiles} from "../operations/config/files.js";

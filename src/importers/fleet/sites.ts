@@ -5,7 +5,12 @@ import type {MessageParams} from "../../lib/common/text/message-template.js";
 import {labelPlace} from "../../lib/inputs/catalog/gazetteer.js";
 import type {MessageKey} from "../../lib/inputs/catalog/messages.js";
 import type {Place} from "../../lib/inputs/catalog/place-schemas.js";
-import {formatLocation, listEnteredLocations, parseLocations} from "../../lib/inputs/scenario/locations.js";
+import {
+  formatLocation,
+  listEnteredLocations,
+  parseLocationCell,
+  parseLocations
+} from "../../lib/inputs/scenario/locations.js";
 import {MAX_REGIONS} from "../../lib/inputs/scenario/region-fields.js";
 import type {InventoryImportOptions} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "../table/messages.js";
@@ -89,7 +94,11 @@ export function placeClusters(
     (method === "largest" ? omissions : notes).push(describe(`by-${method}`, params));
   }
 
-  const located = [...group(entries, ({region}) => region)].flatMap(([name, members]) => {
+  const byRegion = [...group(entries, ({region}) => region)];
+  const readExported = ([name, members]: (typeof byRegion)[number]) =>
+    name ? parseLocationCell(name, findShared(members, "city")) : undefined;
+  const located = byRegion.flatMap(([name, members]) => {
+    if (readExported([name, members])) return [];
     const isDescribed = name && members.some(({city, state, country}) => city || state || country);
     const place = isDescribed && geography && !findCloudRegion(name, geography) && locate(name, members, geography);
     return place ? {name, place} : [];
@@ -99,9 +108,10 @@ export function placeClusters(
   const rough = located.filter(({name, place}) => place.kind === "country" && !isCountry(name) && !entered.has(name));
   if (rough.length) notes.push(describe("country-only", {names: listQuotedRowNames(rough)}));
 
-  const locations = located.map(({name, place}) =>
-    formatLocation(name, {...place, label: labelPlace(place), isAutomatic: true})
-  );
+  const locations = [
+    ...byRegion.flatMap((region) => readExported(region) ?? []),
+    ...located.map(({name, place}) => formatLocation(name, {...place, label: labelPlace(place), isAutomatic: true}))
+  ];
   return {clusters: entries.map(({cluster, region}) => ({...cluster, region})), locations, notes, omissions};
 }
 

@@ -56,6 +56,23 @@ export const listEnteredLocations = ({
 /** Names a location, such as "Leeds, GB" or "53.8, -1.5". */
 export const nameLocation = ({label, latitude, longitude}: Location): string => label || `${latitude}, ${longitude}`;
 
+/** Writes a location for a spreadsheet, such as "Leeds, GB (53.8, -1.5)". A `~` marks an automatic match. */
+export function formatLocationCell(location: Location | string): string {
+  if (typeof location === "string") return location === UNKNOWN_LOCATION ? `(${UNKNOWN_LOCATION})` : location;
+  const {label, isAutomatic, latitude, longitude} = location;
+  return `${label} (${isAutomatic ? "~" : ""}${latitude}, ${longitude})`.trim();
+}
+
+/** Returns a region's entry for the text of `formatLocationCell()`, or `undefined` for any other text. */
+export function parseLocationCell(region: string, text: string): string | undefined {
+  const [, label = "", place = ""] = /^([^():]*)\((.*)\)$/.exec(text) ?? [];
+  if (place === UNKNOWN_LOCATION && !label) return `${region}:${place}`;
+
+  const location = parseLocation(place.replace(", ", "/"));
+  const entry = location && formatLocation(region, {...location, label: label.trim()});
+  return entry && isValidEntry(entry) ? entry : undefined;
+}
+
 /** Describes entries, such as "dc1 (Leeds, GB), dc2 (unknown)". */
 export const describeLocations = (entries: readonly string[]): string =>
   Array.from(

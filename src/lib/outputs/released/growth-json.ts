@@ -7,12 +7,12 @@ import type {GrowthForecastMonth} from "../../analyses/growth/forecast-month.js"
 import {formatForecastSummaryParagraph} from "../../analyses/growth/headline.js";
 import {getElasticRunway} from "../../analyses/growth/runway.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
-import {toJsonForm} from "../../inputs/scenario/fleet/json-form.js";
 import {listIgnoredInputWarnings} from "../../notices/plan-notices.js";
 import {pickFields} from "./fields.js";
 import {listReleasedActions, toReleasedCapacityForecast, toReleasedMoney, toReleasedPayments} from "./forecast.js";
 import {buildHardwareAndCostForecast} from "./outlook.js";
 import {addPurchaseNumber, listReleasedPurchases} from "./purchases.js";
+import {toJsonForm} from "./scenario-json.js";
 
 const growthFields = [
   "start",

@@ -24,7 +24,6 @@ import type {Approval} from "../../inputs/scenario/approval.js";
 import type {SavedResult, Scenario} from "../../inputs/scenario/fields.js";
 import {pickSealedSettings} from "../../inputs/scenario/file.js";
 import type {RoundedProfile} from "../../inputs/scenario/fleet/json-form.js";
-import {toJsonForm} from "../../inputs/scenario/fleet/json-form.js";
 import {CURRENT_DEFAULTS_VERSION} from "../../inputs/scenario/legacy-defaults.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import {sealResult} from "../../inputs/scenario/saved-result.js";
@@ -44,6 +43,7 @@ import {type ReleasedCapacityForecast, toReleasedCapacityForecast, toReleasedCap
 import type {MaxSupportedWorkloadClusters} from "./lasts.js";
 import {describeHowLongPlanLasts} from "./lasts.js";
 import type {HardwareAndCostForecast} from "./outlook.js";
+import {toJsonForm} from "./scenario-json.js";
 
 /**
  * The settings whose "auto" value is replaced by the calculated number in a plan's JSON, for backward compatibility.

@@ -7,6 +7,7 @@ import {type Scenario, scenarioFields} from "../../inputs/scenario/fields.js";
 import {placeRows, sortByRegion} from "../../inputs/scenario/fleet/rows.js";
 import type {FleetColumn, TableRow} from "../../inputs/scenario/fleet/table.js";
 import {fleetColumns, listTableRows, sumRows} from "../../inputs/scenario/fleet/table.js";
+import {formatLocationCell, parseLocations} from "../../inputs/scenario/locations.js";
 import {getRegionProvider, isHybridFleet} from "../../inputs/scenario/region-providers.js";
 
 /** The file has no shares, so rows are divided among the regions unless they name them all. An empty region gets a row. */
@@ -26,6 +27,7 @@ function listExportedRows(scenario: Scenario): TableRow[] {
 export function formatFleetCsv(scenario: Scenario): string {
   // "Control plane" alone could also mean the replicas of a hosted one.
   const columns = {...fleetColumns, controlPlaneMachines: "Control plane machines"};
+  const locations = parseLocations(scenario.regionLocations);
   const rows = listExportedRows(scenario).map((row) => ({
     ...Object.fromEntries(
       Object.entries(row.clusters ? sumRows([row]) : {region: row.region, clusters: 0}).map(([key, cell]) => [
@@ -33,7 +35,9 @@ export function formatFleetCsv(scenario: Scenario): string {
         cell
       ])
     ),
+    City: formatLocationCell(locations.get(row.region ?? "") ?? ""),
     Provider: row.region && getRegionProvider(row.region, scenario)
   }));
-  return formatCsv([...Object.values(columns), ...(isHybridFleet(scenario) ? ["Provider"] : [])], rows);
+  const optional = [isHybridFleet(scenario) && "Provider", rows.some(({City}) => City) && "City"];
+  return formatCsv([...Object.values(columns), ...optional.filter((heading) => heading !== false)], rows);
 }

@@ -6,7 +6,6 @@ import {isSameData} from "../../../common/engine/memoize-by-value.js";
 import {isObject} from "../../../common/text/parse.js";
 import type {ClusterProfile} from "../field-kinds.js";
 import type {Scenario, ScenarioInput} from "../fields.js";
-import {withVersion} from "../file-version.js";
 import {countClusters, countControlPlanes, countWorkers} from "./profiles.js";
 
 /** A profile in a report. A count that was rounded has its exact mean beside it. */
@@ -15,7 +14,7 @@ export interface RoundedProfile extends ClusterProfile {
   readonly meanMachineDeployments?: number;
 }
 
-function roundProfile(profile: ClusterProfile): RoundedProfile {
+export function roundProfile(profile: ClusterProfile): RoundedProfile {
   const {workers, machineDeployments} = profile;
   return {
     ...profile,
@@ -38,11 +37,6 @@ export function restoreMeans(value: unknown): unknown {
     workers: restore(profile.workers, meanWorkers),
     machineDeployments: restore(profile.machineDeployments ?? 1, meanMachineDeployments)
   };
-}
-
-/** Returns a scenario as a JSON report gives it. */
-export function toJsonForm<Settings extends Scenario>(scenario: Settings): Settings & {readonly version: number} {
-  return withVersion({...scenario, ...sumRegions(scenario), classes: scenario.classes.map(roundProfile)});
 }
 
 /** Removes the regional totals that a report added, so that they do not outlast an edit of the rows. */
