@@ -47,7 +47,7 @@ describe("the Mutual plan", () => {
     expect(list.rows).toMatchObject([
       {name: "Centralized", isCurrent: true, isRecommended: true, isLowestCost: true, roundTrip: {ms: 97}},
       {name: "2 hubs with failover", hubs: ["Frankfurt", "Ashburn"], roundTrip: {ms: 19}},
-      {name: "Regional with failover", roundTrip: undefined}
+      {name: "Regional with shared failover", roundTrip: undefined}
     ]);
   });
 
