@@ -20,8 +20,10 @@ test.each([
 test.each(["Bank; approve; remove-region 1", "Retailer; approve; hardware Existing hosts"])(
   "approved servers are no saving: %s",
   async (script) => {
-    const {first, now} = await replay(script);
-    expect(now.figures.tco).toBeGreaterThan(Number(first.figures.tco));
+    // The change can lower the cost by itself, but the unused servers stay in the TCO.
+    const unapproved = await replay(script.replace(" approve;", ""));
+    const {now} = await replay(script);
+    expect(now.figures.tco).toBeGreaterThan(1.1 * Number(unapproved.now.figures.tco));
     expect(now.alert).toMatch(/does not use your .*\d+ servers/);
   }
 );

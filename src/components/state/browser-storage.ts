@@ -15,6 +15,15 @@ export function readBrowserStorage(key: string, storage: StorageKind = "localSto
   }
 }
 
+/** Lists Headroom's keys in local storage. The list is empty if storage is unavailable. */
+export function listStoredKeys(): string[] {
+  try {
+    return Object.keys(localStorage).flatMap((key) => /^headroom\.(.*)/s.exec(key)?.[1] ?? []);
+  } catch {
+    return [];
+  }
+}
+
 /**
  * Writes text to local or session storage, or removes the key if `text` is `undefined`. Returns whether it succeeded.
  * A prerendered page writes only once the user opens it.

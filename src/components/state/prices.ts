@@ -6,6 +6,7 @@ import {priceBookIds} from "../../lib/inputs/catalog/price-books.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {resolvePriceBookIds} from "../../lib/inputs/scenario/scenario.js";
+import {applyCustomBook, loadBookParser} from "../../lib/model/cost/book-parser.js";
 import {prepareScenario} from "../../lib/model/plan/prepare.js";
 import {builtInPriceBookFiles} from "../price-files.js";
 import {memoizeAsync} from "./memoize-async.js";
@@ -46,7 +47,7 @@ const loadPricedCatalog = memoizeAsync(
     const books = await Promise.all(bookIds.split(",").map((id) => fetchPriceBook(id as PriceBookId)));
     const [book, ...others] = books;
     if (!text || !book) return withPriceBooks(tables, books);
-    const {applyCustomPriceBookIfValid} = await import("../../lib/model/cost/custom-price-book.js");
-    return withPriceBooks(tables, [applyCustomPriceBookIfValid(text, book, name), ...others]);
+    await loadBookParser();
+    return withPriceBooks(tables, [applyCustomBook(text, book, name), ...others]);
   }
 );

@@ -48,6 +48,8 @@ export function offerSitePlan(query: string, catalog: Catalog): AlternativeScena
   return [{input, note, buttonLabel: "Use this site's settings", fileProperty: ""}];
 }
 
+export const hasSiteBook = (): boolean => findMeta("book") !== null;
+
 /** Returns the text of the site's price book, or `undefined` if it has none with that name. */
 export function readSiteBook(name: string): string | undefined {
   const book = findMeta("book");

@@ -1,10 +1,13 @@
 // Keeps custom price books in browser storage.
 
-import {readBrowserStorage, writeBrowserStorage} from "./browser-storage.js";
-import {readSiteBook} from "./site-plan.js";
+import {listStoredKeys, readBrowserStorage, writeBrowserStorage} from "./browser-storage.js";
+import {hasSiteBook, readSiteBook} from "./site-plan.js";
 
 /** Returns the text of a custom price book of the site or in browser storage, or "" if there is none with that name. */
 export const readSavedPriceBook = (name: string): string => readSiteBook(name) ?? readBrowserStorage(`book.${name}`);
+
+export const hasSavedPriceBook = (): boolean =>
+  hasSiteBook() || listStoredKeys().some((key) => key.startsWith("book."));
 
 /** Removes a custom price book from browser storage, and returns whether it succeeded. */
 export const deleteSavedPriceBook = (name: string): boolean => writeBrowserStorage(`book.${name}`, undefined);

@@ -12,6 +12,7 @@ import {priceBookIds} from "../../lib/inputs/catalog/price-books.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {FieldKey, ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {describeUnknownField, findSettingKey} from "../../lib/inputs/scenario/short-forms.js";
+import {loadBookParser} from "../../lib/model/cost/book-parser.js";
 import type {BomRow, DesignRow, ForecastRow} from "../../lib/outputs/notebook-rows.js";
 import type {RegionCostRow} from "../../lib/outputs/region-rows.js";
 import type * as RowFunctions from "../../lib/outputs/row-functions.js";
@@ -23,7 +24,7 @@ import type {DrawMap} from "../map/layers.js";
 import {createGeneratorFromScenarioStore, isScenarioSettled, waitUntilScenarioSettles} from "../page-scenario.js";
 import {createScenarioInput} from "../scenario.js";
 import {fetchPriceBook} from "../state/prices.js";
-import {readSavedPriceBook} from "../state/storage.js";
+import {hasSavedPriceBook, readSavedPriceBook} from "../state/storage.js";
 import {getTodayIsoDate} from "../state/today.js";
 import type {RowRequest} from "../workers/row-service.js";
 import {requestRows, requestSharedRows} from "./background.js";
@@ -40,9 +41,10 @@ let rowFunctions: typeof RowFunctions;
  */
 export const load = async (): Promise<void> => {
   if (source) return;
-  const [functions, {createPageRowSource}, tables, places, ...books] = await Promise.all([
+  const [functions, {createPageRowSource}, , tables, places, ...books] = await Promise.all([
     import("../../lib/outputs/row-functions.js"),
     import("./row-source.js"),
+    hasSavedPriceBook() && loadBookParser(), // A book that is imported later loads it before the cells see the change.
     FileAttachment("../data/catalog.json").json(),
     FileAttachment("../data/places.json").json(),
     ...priceBookIds.map((id) => fetchPriceBook(id))

@@ -8,7 +8,7 @@ import type {PriceBook, PriceBookId} from "../../lib/inputs/catalog/price-books.
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {resolvePriceBookIds} from "../../lib/inputs/scenario/scenario.js";
-import {applyCustomPriceBookIfValid} from "../../lib/model/cost/custom-price-book.js";
+import {applyCustomBook} from "../../lib/model/cost/book-parser.js";
 import type {RowSource} from "../../lib/outputs/row-functions.js";
 
 export interface PageTables {
@@ -20,7 +20,8 @@ export interface PageTables {
 /**
  * Creates a source that plans like the built-in pages.
  *
- * @param readCustomBook returns the text of a custom price book, or "" if it is not loaded
+ * @param readCustomBook returns the text of a custom price book, or "" if it is not loaded. Await
+ *   `loadBookParser()` before it can return any.
  */
 export function createPageRowSource(
   {catalog, books, places}: PageTables,
@@ -31,7 +32,7 @@ export function createPageRowSource(
     const used = ids.flatMap((id) => books.find((book) => book.id === id) ?? []);
     return withPriceBooks(
       catalog,
-      used.map((book, index) => (text && !index ? applyCustomPriceBookIfValid(text, book, name) : book))
+      used.map((book, index) => (text && !index ? applyCustomBook(text, book, name) : book))
     );
   });
 
