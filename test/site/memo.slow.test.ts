@@ -204,7 +204,9 @@ describe("printing", () => {
 
   test("the printed Overview lists its inputs and hides its controls", async () => {
     const {page} = await visit(`?${rancher}`, {folded: false});
+    await page.locator(".ways-to-save").waitFor();
     await page.pdf();
+    await waitUntilStable(page);
     await page.emulateMedia({media: "print"});
     const inputs = page.locator(".printed-inputs");
     expect(await inputs.isVisible()).toBe(true);
