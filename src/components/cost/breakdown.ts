@@ -14,6 +14,7 @@ import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/common
 import {escapeDottedPathSegment, formatPercent, upperFirst} from "../../lib/common/text/format.js";
 import {formatMessage} from "../../lib/inputs/catalog/messages.js";
 import {GLOBAL_REGION} from "../../lib/inputs/scenario/parse.js";
+import {usesBareMetalNodes} from "../../lib/inputs/scenario/scenario.js";
 import {paysChargebackRates} from "../../lib/model/cost/chargeback-rates.js";
 import {FLEET_WIDE_COST_GROUP_ID} from "../../lib/model/cost/cost.js";
 import {getCostCategoryLabel} from "../../lib/model/cost/pricing.js";
@@ -83,6 +84,7 @@ export function renderCostAllocationFootnote({plan, catalog, currency}: PlanRend
   const existingHostFit = checkExistingHostCapacity(plan, catalog);
   const notes = [
     formatMessage(catalog, "cost-shares", {
+      isBareMetal: usesBareMetalNodes(scenario),
       isExisting: scenario.hosts !== "new" && !paysChargebackRates(scenario, catalog.prices)
     }),
     describeCostOnSharedHosts(cost, scenario, catalog),

@@ -1,6 +1,7 @@
 // Renders the memo sections that describe the selected option: its excluded costs, open facts and risks, and the appendix.
 
 import {buildArchitectureDiagram} from "../../lib/analyses/bom/architecture.js";
+import {getMachineNoun} from "../../lib/analyses/bom/groups.js";
 import {describePrerequisites} from "../../lib/analyses/bom/prerequisites.js";
 import {describeAssumption, movesTco} from "../../lib/analyses/decision/assumptions/describe.js";
 import type {Assumption} from "../../lib/analyses/decision/assumptions/rank.js";
@@ -66,6 +67,9 @@ export function renderMemoArchitectureDiagram(live: PlanRenderContext): HTMLElem
     el("div", {class: "memo-diagram", role: "region", "aria-label": "Architecture diagram"}, svg)
   );
 }
+
+export const describeDiagramSquare = (live: PlanRenderContext): string =>
+  `One square is one ${getMachineNoun(buildBomInCurrency(live, live.currency, undefined).lines)}`;
 
 /**
  * Renders the selected plan's BOM by tier. It shows no differences from other plans, because the decision memo has a

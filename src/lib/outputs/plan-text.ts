@@ -51,6 +51,7 @@ import type {Catalog} from "../inputs/catalog/tables.js";
 import {getBomRoleDisplayName} from "../inputs/catalog/vocabulary.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {describeOverrides} from "../inputs/scenario/overrides/describe.js";
+import {usesBareMetalNodes} from "../inputs/scenario/scenario.js";
 import type {Notice} from "../model/base/bill.js";
 import {getNodeOrInstanceCount, type PlanBomLine} from "../model/base/bill.js";
 import {findMachines} from "../model/cost/bom-costs.js";
@@ -378,6 +379,7 @@ function costBreakdownSection(plan: Plan, {lines, currency}: Bom, catalog: Catal
     cost.priceBook === "onprem" &&
       components.length > 1 &&
       formatMessage(catalog, "cost-shares", {
+        isBareMetal: usesBareMetalNodes(plan.scenario),
         isExisting: plan.scenario.hosts !== "new" && !paysChargebackRates(plan.scenario, catalog.prices)
       }),
     convertDollarAmountsInText(describeEndpointCost(plan, catalog), currency),

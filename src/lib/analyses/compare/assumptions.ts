@@ -92,6 +92,11 @@ export function listScenarioSettingsForPrintout(
 ): FormattedScenarioSettingGroup[] {
   const changed = pickNonDefaultFields(scenario, catalog);
 
+  // The site sizes a new plan for the first order unasked, and a fleet table's totals are the sums of the user's rows.
+  const isDefault = (key: FieldKey): boolean =>
+    key === "sizedFor" ||
+    (!(key in changed) && (hasOneProfile(scenario) || (key !== "clusters" && key !== "machines")));
+
   const isListed = (key: FieldKey): boolean => {
     if (key === "overrides" || growthKeys.includes(key) || isFieldSpecificToGrowthMode(key)) return false;
     if (key in changed || key === "platform") return true;
@@ -102,8 +107,7 @@ export function listScenarioSettingsForPrintout(
   const toAssumption = (key: FieldKey): FormattedScenarioSetting => ({
     label: scenarioFields[key].label,
     value: formatSettingValue(key, scenario),
-    // The totals of a fleet table are the sums of the user's rows.
-    isDefault: !(key in changed) && (hasOneProfile(scenario) || (key !== "clusters" && key !== "machines"))
+    isDefault: isDefault(key)
   });
 
   const groups = fieldGroupNames.flatMap((name) => {

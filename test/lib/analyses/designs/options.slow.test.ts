@@ -19,6 +19,7 @@ import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {getDisplayCurrency} from "../../../../src/lib/common/text/currency.js";
 import {formatUsd} from "../../../../src/lib/common/text/format.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {parseScenarioQuery} from "../../../../src/lib/inputs/scenario/link.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
@@ -27,6 +28,7 @@ import {renderLayoutsSvg} from "../../../../src/lib/outputs/layouts-svg.js";
 import {getCatalog} from "../../../sizing-properties/fleets.js";
 import {mutual} from "../../../support/fleet-tables.js";
 import {manufacturer} from "../../../support/geography.js";
+import {catalog} from "../../../support/library.js";
 import {fixedMachineLimit} from "../../../support/machine-limit.js";
 import {LIGHT_NKP} from "../../../support/nkp.js";
 import {inCities} from "../../../support/places.js";
@@ -302,5 +304,39 @@ describe("the layout table", () => {
 
     for (const [tier, inTier] of groups(lines, ({tier}) => tier))
       expect(tcoParts[tier ?? "other"]).toBeCloseTo(12 * sum(inTier, ({amortized}) => amortized), 0);
+  });
+});
+
+describe("a required failure", () => {
+  const fromLink = (query: string) =>
+    parseScenarioQuery(`?basis=demand&sizedFor=first-order&v=19&${query}`, catalog).input;
+  const inZones = fromLink(
+    "clusters=120&machines=1800&regions=us-east-1:0.6,eu-west-1:0.3,ap-southeast-2:0.1&survive=zone&provider=aws&platform=flux"
+  );
+
+  test("is not traded for the same hardware under another name", () => {
+    const input = fromLink(
+      "regions=Frankfurt,Munich,Vienna&survive=management-cluster&platform=argo-cd&provider=vsphere" +
+        "&classes=Production:30:3:14:1@Frankfurt,Production:10:3:12:1@Munich,UAT:6:3:6:1@Vienna"
+    );
+    const {rows} = compare(input);
+    const current = getCurrentOption(rows);
+
+    expect(current).toMatchObject({isRecommended: true, regionFailure: {isCovered: true}});
+    expect(rows.filter(({offer}) => offer.design.tco === current.offer.design.tco)).toEqual([current]);
+    expect(findFailover(rows)).toBeUndefined();
+  });
+
+  test("is named in the rows that drop it, which are not offered as a remedy", () => {
+    const {rows} = compare(inZones);
+    const failovers = rows.filter(({level}) => level === "region");
+
+    expect(new Set(failovers.map(({problem}) => problem))).toEqual(new Set(["Not sized for the loss of a zone"]));
+    expect(findFailover(rows)).toBeUndefined();
+  });
+
+  test("says what a restore of hosted control planes must add", () => {
+    const {clusterFailure} = getCurrentOption(compare({...inZones, hostedControlPlanes: "kamaji"}, "plan").rows);
+    expect(clusterFailure.recovery).toMatch(/^Restored from a backup in .+, onto \d+ more vCPU$/);
   });
 });

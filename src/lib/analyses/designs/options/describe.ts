@@ -33,7 +33,8 @@ export function toOption(id: string, outcome: Outcome, fleet: Fleet): Option {
   const {isCovered} = scenario.survive === "region" ? failures.regionFailure : failures.clusterFailure;
 
   const misses = design.misses.map(({summary}) => summary);
-  const drops = !keepsLevel && text("drops", {failure: survivedFailureLabels[scenario.survive], isCovered});
+  const failure = survivedFailureLabels[scenario.survive];
+  const drops = !keepsLevel && text("drops", {failure, isCovered});
   const moves = design.movedClusters > 0 && formatMessage(catalog, "design/moves", {moved: design.movedClusters});
   const tradeOffs = [
     design.drawback,
@@ -57,8 +58,7 @@ export function toOption(id: string, outcome: Outcome, fleet: Fleet): Option {
     isSlow: outcome.reach === "slow",
     unmanagedShare: failures.regionFailure.unmanaged / ordered.scenario.clusters,
     ...failures,
-    // Most rows can drop the same requirement, which the inputs above the table name.
-    problem: fault || join([drops && text("misses", {}), ...misses]),
+    problem: fault || join([drops && text("misses", {failure}), ...misses]),
     tradeOffs: fault ? "" : join(tradeOffs),
     verdict: fault || join([drops, ...misses, ...tradeOffs]),
     note: design.layout === "hierarchical" ? formatMessage(catalog, "layout-note/hierarchical") : "",

@@ -115,10 +115,10 @@ function pickOffer(rows: readonly Option[]): Option | undefined {
   )[0];
 }
 
-/** Returns the cheapest row that survives the most, unless the plan on screen survives as much. */
+/** Returns the cheapest row that survives the most, unless the plan on screen survives as much or would lose its zones. */
 export function findFailover(rows: readonly Option[]): Option | undefined {
   const {level} = getCurrentOption(rows);
-  const find = (wanted: Level) => pickOffer(rows.filter((row) => row.level === wanted));
+  const find = (wanted: Level) => pickOffer(rows.filter((row) => row.level === wanted && row.keepsLevel));
   return level === "region"
     ? undefined
     : (find("region") ?? (level === "none" ? find("management-cluster") : undefined));
