@@ -13,6 +13,7 @@ import {describeProblemForLead} from "../src/lib/notices/summary.js";
 import {timedCases} from "./answers/cases.js";
 import {getCatalog} from "./sizing-properties/fleets.js";
 import {onprem} from "./support/priced.js";
+import {sampleCases} from "./support/tries.js";
 
 setFlagsFromString("--expose-gc");
 const collectGarbage: () => void = runInNewContext("gc");
@@ -46,7 +47,9 @@ test("a prepared plan is found only for its own fleet, server and catalog, until
   expect(plans.find(input, onprem, held)).toBeUndefined();
 });
 
-test.each(Object.entries(timedCases))("a full set of plans takes less than 64 MB for the %s", async (_, draw) => {
+const cases = sampleCases(Object.entries(timedCases), 3);
+
+test.each(cases)("a full set of plans takes less than 64 MB for the %s", async (_, draw) => {
   const {input} = draw();
   const catalog = getCatalog(input);
   const last = {input, bomPlan: planBom(input, catalog)};

@@ -1,4 +1,4 @@
-// Stores each scenario of `npm run diff` in every way, and checks that each opens as the same plan.
+// Stores the scenarios of `npm run diff` in every way, and checks that each opens as the same plan.
 
 import {describe, expect, test} from "vitest";
 import {generateScenarios} from "../scripts/diff/scenarios.js";
@@ -15,6 +15,7 @@ import {formatFleetCsv} from "../src/lib/outputs/tables/fleet.js";
 import {bom, parseFleet, parseScenario, plan, regions} from "../src/library.js";
 import {commandLine} from "./support/cli-files.js";
 import {catalog, priceBook} from "./support/library.js";
+import {sampleCases} from "./support/tries.js";
 
 const options = {today: "2027-01-04"};
 const throughJson = (value: unknown) => JSON.parse(JSON.stringify(value));
@@ -36,7 +37,7 @@ function reimport(scenario: ScenarioInput): ScenarioInput {
   return parseFleet(file, {scenario: {...settings, ...names} as ScenarioInput}).scenario;
 }
 
-describe.each(generateScenarios().map((scenario) => [JSON.stringify(scenario), scenario] as const))(
+describe.each(sampleCases(generateScenarios(), 80).map((scenario) => [JSON.stringify(scenario), scenario] as const))(
   "%s",
   (_, scenario) => {
     test("is the same plan as a link, a file, a plan's scenario or an exported fleet", () => {

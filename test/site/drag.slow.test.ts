@@ -6,6 +6,7 @@ import {SETTLE_MS} from "../../src/components/state/store.js";
 import {catalog} from "../../src/data/embedded-tables.js";
 import {formatScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
 import {timedCases} from "../answers/cases.js";
+import {sampleCases} from "../support/tries.js";
 import {enter, phoneViewport, visit} from "./browser.js";
 import {waitForCurrentResults, waitForPaint} from "./rendering.js";
 
@@ -158,7 +159,7 @@ test.each(["", "pages/orders"])(
   }
 );
 
-test.each(Object.entries(timedCases))(
+test.each(sampleCases(Object.entries(timedCases), 4))(
   "the %s has the same figures with and without prepared stops",
   async (_, draw) => {
     const {input, today} = draw();

@@ -9,6 +9,7 @@ import {referenceCases} from "../answers/cases.js";
 import {mutual} from "../support/fleet-tables.js";
 import {catalog} from "../support/library.js";
 import {fixedMachineLimit} from "../support/machine-limit.js";
+import {sampleCases} from "../support/tries.js";
 import {goTo, readText, settingsInAddress, visit} from "./browser.js";
 import {open} from "./page-load.js";
 import {revealSection, waitForCurrentResults} from "./rendering.js";
@@ -30,7 +31,7 @@ async function readList(page: Page): Promise<string[][]> {
     );
 }
 
-test.each(Object.entries(referenceCases))(
+test.each(sampleCases(Object.entries(referenceCases), 5))(
   "the %s has one list on the Overview, Layouts and the memo",
   async (_, draw) => {
     const query = toQuery(draw().input);

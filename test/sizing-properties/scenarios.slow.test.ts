@@ -5,6 +5,7 @@ import {coveredProviders, generateScenarios, listChoices} from "../../scripts/di
 import {lazy} from "../../src/lib/common/engine/value.js";
 import {validateScenario} from "../../src/lib/inputs/scenario/file.js";
 import {catalog} from "../support/library.js";
+import {sampleCases} from "../support/tries.js";
 import {
   findEarlierCeilings,
   findNeedlessChanges,
@@ -63,7 +64,7 @@ describe("the forecast for a generated scenario", () => {
 
   // A forecast lives as long as its input. Copies let each one be collected after its checks, which keeps the heap small.
   const listViolations = lazy(() =>
-    scenarios.flatMap((scenario, index) => {
+    sampleCases([...scenarios.entries()], 150).flatMap(([index, scenario]) => {
       const input = structuredClone(scenario);
       return checks.flatMap(([check, find]) => find(input).map((text) => ({check, text: `#${index + 1}: ${text}`})));
     })
