@@ -12,6 +12,7 @@ import {buildInventoryParseOptions, describeInventoryFormatAndColumns} from "../
 import {formatInventoryImportMessage} from "../importers/table/messages.js";
 import {getErrorMessage} from "../lib/common/text/parse.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
+import {hardwareKeys} from "../lib/inputs/scenario/unnamed-region.js";
 import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
 import type {CliEnvironment} from "./environment.js";
 
@@ -81,6 +82,8 @@ export async function importScenarioListsFromFiles(
       for (const {heading, field} of layout.columns) appliedPairs.add(`${normalizeColumnHeading(heading)}=${field}`);
       // These depend on the scenario that the flags apply to, so `ImportedFleet.tabulate()` supplies them later.
       const {profileGrowth: _growth, regionMachines: _machines, ...settings} = imported;
+      // The same goes for the hardware, which can come from another file.
+      if (fleet) for (const name of hardwareKeys) delete settings[name];
       Object.assign(input, settings);
       if (fleet) onFleet(fleet);
     } catch (error) {

@@ -28,6 +28,7 @@ import {endsSharing} from "../lib/inputs/scenario/shared-failover.js";
 import {implyGrowthMode} from "../lib/inputs/scenario/short-forms.js";
 import {nameOwnBook} from "../lib/inputs/scenario/site-plan.js";
 import {describeUnknownSite} from "../lib/inputs/scenario/site-prices.js";
+import {nameHardwareRegion} from "../lib/inputs/scenario/unnamed-region.js";
 import {isVmRateId} from "../lib/inputs/scenario/vm-sizes.js";
 import {applyCustomPriceBookIfValid} from "../lib/model/cost/custom-price-book.js";
 import {isOverridablePrice} from "../lib/model/cost/pricing.js";
@@ -140,7 +141,9 @@ export async function createCliInvocation(
       prepareScenario(input, withPriceBooks(catalog, await loadBooks(resolvePriceBookIds(input))), today).catalog,
     withFlags(saved: ScenarioInput): ScenarioInput {
       const resized = resizeSavedFleet(saved, command.input);
-      const approved = approval?.approve(resized) ?? resized;
+      const unmoved = approval?.approve(resized) ?? resized;
+      const listed = importCheck.getFleet() && command.input.regions;
+      const approved = {...unmoved, ...(listed && nameHardwareRegion(unmoved, listed))};
       const location = followsManifests(command) && importCheck.getFleet()?.location;
       const placed = location ? followImportedRegions(approved, location) : approved;
       // The saved rows show what the plan's growth refers to.

@@ -15,6 +15,7 @@ import {
   normalizeRegionProviders
 } from "../../lib/inputs/scenario/region-providers.js";
 import {listChosenHubs} from "../../lib/inputs/scenario/region-references.js";
+import {nameHardwareRegion} from "../../lib/inputs/scenario/unnamed-region.js";
 import type {InventoryImportOptions, ParsedInventoryTable} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "../table/messages.js";
 import type {ImportedClusterProfile} from "./cluster-rows.js";
@@ -121,7 +122,8 @@ function adoptRegions(
 
   const isStated = listed.provider !== undefined || regionProviders.length > 0;
   const kept = scenario.regionProviders?.filter((entry) => regions.some(({name}) => entry.startsWith(`${name}:`)));
-  return {...listed, regions, regionProviders: isStated ? regionProviders : (kept ?? [])};
+  const hardware = nameHardwareRegion(scenario, regions);
+  return {...hardware, ...listed, regions, regionProviders: isStated ? regionProviders : (kept ?? [])};
 }
 
 function startWithLargest(regions: readonly Region[]): Region[] {
