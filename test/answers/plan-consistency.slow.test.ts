@@ -13,6 +13,7 @@ import {plan} from "../../src/lib/model/plan/plan.js";
 import {pricedCatalog} from "../support/library.js";
 import {tries} from "../support/tries.js";
 
+const HUGE_GIB = 128;
 const threeRegions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
 
 /**
@@ -41,8 +42,13 @@ async function expectSteadyGrowth(settings: ScenarioInput & {priceBook: PriceBoo
   const steps = fleets.map((fleet) => {
     const scenario = completeScenario({...settings, ...fleet}, priced);
     const sizing = evaluateAsNumbers(() => computeFleetSizingWithCostTotals(scenario, priced));
-    const counts = plan({...settings, ...fleet}, priced).bill.map(({nodes}) => nodes.plan);
-    return {fleet, values: monotonicValues(sizing), counts: counts.join()};
+    const {bill} = plan({...settings, ...fleet}, priced);
+    const counts = bill.map(({nodes}) => nodes.plan);
+    // The largest sizes differ in their memory per vCPU, so a step among them can trade one for the other.
+    const hugeSizes = bill.flatMap(({vcpu, memoryGiB}) =>
+      memoryGiB.plan > HUGE_GIB ? [vcpu.plan, memoryGiB.plan] : []
+    );
+    return {fleet, values: monotonicValues(sizing), counts: [counts, hugeSizes].join()};
   });
 
   for (const [before, after] of pairs(steps)) {
@@ -93,6 +99,12 @@ describe("fleet growth", () => {
       {numRuns: tries(150, 15), seed: 42, endOnFailure: true}
     );
   });
+
+  test("can trade vCPU for memory when Prometheus outgrows the standard sizes", () =>
+    expectSteadyGrowth(
+      {priceBook: "hetzner", crsPayloadKB: 500, layout: "sharded", regions: threeRegions},
+      [145_000, 159_784].map((machines) => ({clusters: 1_970, machines}))
+    ));
 
   test("can trade a Prometheus node for a platform worker", () =>
     expectSteadyGrowth(
