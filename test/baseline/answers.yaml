@@ -833,7 +833,7 @@
           - site
         losses:
           site: No outage, but a shortfall of 372 vCPU at full load
-          management-cluster: 150 clusters down; restore from backup
+          management-cluster: 150 clusters down, RTO 1.6 h; restore from backup
           region: 150 clusters down; restore from backup
         lasts: at 353 clusters
         next: Next management cluster
@@ -1037,7 +1037,7 @@
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, management continues with a shortfall of 372 vCPU at full load.
     - No outage, but a shortfall of 372 vCPU at full load
-    - 150 clusters down; restore from backup
+    - 150 clusters down, RTO 1.6 h; restore from backup
     - 150 clusters down; restore from backup
   layouts:
     - 1 management cluster manages 150 workload clusters
