@@ -12,6 +12,7 @@ import {findMissedDeadline} from "../lib/analyses/growth/missed-deadline.js";
 import {describeNextOrder} from "../lib/analyses/growth/next-order.js";
 import {addsHardware} from "../lib/analyses/growth/orders/item.js";
 import {getOrder} from "../lib/analyses/growth/orders/schedule.js";
+import {getRunway} from "../lib/analyses/growth/runway.js";
 import {formatCount, formatList, lowerFirst} from "../lib/common/text/format.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {completeScenario} from "../lib/inputs/scenario/scenario.js";
@@ -76,12 +77,20 @@ export function acceptDefaultWorkers(forecast: GrowthForecast, log: (message: st
 function describeShortage(forecast: GrowthForecast): string {
   const {stock, plan, catalog, growth} = forecast;
   if (!getOrder(forecast, 0).some(addsHardware)) return "";
-  if (stock.isShort)
+  if (stock.isShort || lacksDrives(forecast))
     return `the approved hardware is too small for ${formatCount(growth.scenario.clusters, "clusters")}`;
 
   // Hardware that the plan does not use, as in a renamed region, is ordered again.
   const [unused] = buildUnusedHardwareNotices(plan, catalog);
   return unused ? lowerFirst(unused.message).replace(/\.$/, "") : "";
+}
+
+/** A bucket does not move the purchase calendar, but its hard drives must be bought like any other hardware. */
+function lacksDrives(forecast: GrowthForecast): boolean {
+  return (
+    getOrder(forecast, 0).some((item) => item.kind === "drives" && addsHardware(item)) &&
+    getRunway(forecast).initial.within(["hardware"]).clusters < forecast.growth.scenario.clusters
+  );
 }
 
 /** Blames an upgrade if the approved settings no longer carry a fleet that they were approved for. Otherwise, it returns "". */

@@ -45,6 +45,13 @@ test.each(Object.entries(counterexamples))("%s holds for its counterexample", as
   expect(await checks[name]?.(openPlan(input, today))).toBeGreaterThan(0);
 });
 
+test.each(["capacity", "orderDates"])("%s holds if the bucket's hard drives run out first", async (name) => {
+  const fleet = {clusters: 455, machines: 5_005, growthPercent: 45, basis: "larger", sizedFor: "first-order"} as const;
+  const first = {...fleet, provider: "vsphere", hosts: "new"} as const;
+  const {input, today} = reopenApproved(first, "2027-05-30", "2027-08-30", 501);
+  expect(await checks[name]?.(openPlan(input, today))).toBe(1);
+});
+
 describe("the other load's margin beside an order for more than today's fleet", () => {
   const sixHosts = {hosts: 6, cores: 32, memoryGiB: 512};
   const hybrid: ScenarioInput = {
