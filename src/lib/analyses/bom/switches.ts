@@ -6,6 +6,7 @@ import {usesHybridHub} from "../../inputs/scenario/region-providers.js";
 import {type BomTierId, bomTiers, getBomTier} from "../../inputs/tiers/registry.js";
 import {getSizingMethodTraits} from "../../model/base/basis-traits.js";
 import {isXlOrExtremeScaleTier} from "../../model/base/guide.js";
+import {listUsedRegions} from "../../model/placement/hubs.js";
 import type {BomPlan} from "../../model/plan/bom-plan.js";
 import {hasOwnedPools} from "../../model/plan/existing-design.js";
 import {isProvidedByManagedService} from "../../model/plan/hardware.js";
@@ -53,7 +54,8 @@ export function findFleetControllerLayout(
   const inputs = bomPlan.inputs;
   if (bomPlan.ordered.management.clusters > 1 || !canAddManagementCluster(inputs)) return undefined;
 
-  const isRegional = inputs.regions.length > 1 && !usesHybridHub(inputs);
+  const limitsHubs = inputs.hubs.length > 0 || inputs.managedFrom.length > 0 || inputs.managementRegions !== "auto";
+  const isRegional = listUsedRegions(inputs).length > 1 && !usesHybridHub(inputs) && !limitsHubs;
   const count = inputs.managementClusters === "auto" ? {} : ({managementClusters: "auto"} as const);
   if (isRegional)
     return {changes: {...count, layout: "regional"}, requirement: "Needs a management cluster in each region"};

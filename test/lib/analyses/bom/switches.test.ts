@@ -19,11 +19,18 @@ function getSwitch(tier: BomTierId, input: ScenarioInput): BomTierToggleState {
   return getBomTierToggleState(tier, withoutOrder(planned), buildBom(planned, {currency: USD}));
 }
 
+const twoCities = {clusters: 90, regions: ["Madrid", "Milan"].map((name) => ({name, share: 0.5}))};
+
 const fleets: Readonly<Record<string, ScenarioInput>> = {
   "the XL fleet": xl,
   "a small fleet": {clusters: 15},
   "one cluster": {clusters: 1},
   "one hub for two regions": {clusters: 90, regions: createEqualRegions(2), layout: "single"},
+  "one named hub": {...twoCities, hubs: ["Madrid"], managedFrom: ["Milan:Madrid"]},
+  "a limit of one hub": {...twoCities, managementRegions: 1},
+  "a chosen manager": {...twoCities, managedFrom: ["Milan:Madrid"]},
+  "a kept hub": {...twoCities, keptPlacement: ["Madrid:1:Milan"]},
+  "an empty second region": {clusters: 90, regions: twoCities.regions.map(({name}, i) => ({name, share: 1 - i}))},
   "a chosen count of one": {clusters: 90, managementClusters: 1},
   "a fleet on EKS": {clusters: 90, provider: "aws", managedControlPlane: true},
   "a hierarchical layout": {...xl, layout: "hierarchical"},
