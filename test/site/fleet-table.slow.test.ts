@@ -6,6 +6,7 @@ import {formatScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
 import {insurer, readFleetList} from "../support/fleet-tables.js";
 import {catalog} from "../support/library.js";
 import {desktopViewport, downloadText, enter, openFleetTable, phoneViewport, readText, visit} from "./browser.js";
+import {getBox} from "./rendering.js";
 
 const link = formatScenarioQuery(insurer, catalog);
 const getCell = (page: Page, name: string) => page.getByLabel(name, {exact: true});
@@ -180,7 +181,7 @@ test.each([desktopViewport, phoneViewport])("the table works by keyboard at $wid
   expect(await readSize(page)).toEqual(["180", "1,973"]);
 
   const [figures, sheet] = await Promise.all(
-    [".key-figures", ".fleet-sheet"].map((each) => page.locator(each).boundingBox())
+    [".key-figures", ".fleet-sheet"].map((each) => getBox(page.locator(each)))
   );
   expect(figures?.y).toBeGreaterThan(0);
   expect(Number(figures?.y) + Number(figures?.height)).toBeLessThanOrEqual(Number(sheet?.y));

@@ -15,7 +15,7 @@ import {
   settingsInAddress,
   visit
 } from "./browser.js";
-import {revealAllSections, waitForCurrentResults} from "./rendering.js";
+import {getBox, revealAllSections, waitForCurrentResults} from "./rendering.js";
 import {findAxeViolations} from "./violations.js";
 
 async function open(input: ScenarioInput, path = "pages/layouts", options: Parameters<typeof visit>[1] = {}) {
@@ -136,9 +136,9 @@ describe("the regions table", () => {
     await enter(page, "Dublin: Clusters", "10");
     await expect.poll(() => readHeadline(page)).toMatch(/^40 clusters/);
 
-    const figures = await page.locator(".key-figures").boundingBox();
-    const sheet = await page.getByRole("complementary", {name: "Regions table"}).boundingBox();
-    expect(Number(figures?.y) + Number(figures?.height)).toBeLessThanOrEqual(Number(sheet?.y));
+    const figures = await getBox(page.locator(".key-figures"));
+    const sheet = await getBox(page.getByRole("complementary", {name: "Regions table"}));
+    expect(figures.y + figures.height).toBeLessThanOrEqual(sheet.y);
 
     await button(page, "Remove Leeds").click();
     await expect.poll(() => settingsInAddress(page).regions).toBe("Dublin");

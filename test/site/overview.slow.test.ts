@@ -8,7 +8,7 @@ import {formatSnapshot, lines} from "../support/cluster-snapshot.js";
 import {downloadText, openDrawer, phoneViewport, readHeadline, resize, visit} from "./browser.js";
 import {findClippedElements} from "./clipped-elements.js";
 import {TODAY} from "./clock.js";
-import {revealSection, scrollIntoView, waitForCurrentResults} from "./rendering.js";
+import {getBox, revealSection, scrollIntoView, waitForCurrentResults} from "./rendering.js";
 import {expectRoundedSum} from "./rounding.js";
 
 const amount = (text: string | null) => Number(text?.replace(/[^\d.]/g, ""));
@@ -61,7 +61,7 @@ describe("the Overview page", () => {
 
     await resize(page, phoneViewport);
     await page.evaluate(() => scrollTo(0, 0));
-    expect((await page.locator("h1").boundingBox())?.y).toBeLessThan(phoneViewport.height / 3);
+    expect((await getBox(page.locator("h1"))).y).toBeLessThan(phoneViewport.height / 3);
   });
 
   test("replaces that reason with a decisive risk on the same line, and applies its remedy at the stated price", async () => {
@@ -72,7 +72,7 @@ describe("the Overview page", () => {
     await remedy.waitFor();
     await waitForCurrentResults(page);
     const lead = await textOf(page, ".lead");
-    const height = (await page.locator(".lead").boundingBox())?.height;
+    const height = (await getBox(page.locator(".lead"))).height;
     const tco = amount(await textOf(page, '.key-figures [data-explain="summary.tcoUsd"]'));
     expect(lead).toContain("Losing Madrid leaves Milan unmanaged for 3 months.");
     expect(lead).not.toMatch(/\d% of the /);
@@ -83,7 +83,7 @@ describe("the Overview page", () => {
     expect(amount(await textOf(page, '.key-figures [data-explain="summary.tcoUsd"]')) - tco).toBe(
       amount(/\+\$[\d,]+/.exec(lead)?.[0] ?? "")
     );
-    expect((await page.locator(".lead").boundingBox())?.height).toBe(height);
+    expect((await getBox(page.locator(".lead"))).height).toBe(height);
   });
 
   test("does not offer the NKP guide on another platform", async () => {
@@ -294,7 +294,7 @@ describe("the Overview page", () => {
     const {page, problems} = await visit("?clusters=20000&regions=us,eu,apac&managementClusters=200");
     const counts = await page.locator(".region .card b").filter({hasText: "×"}).allTextContents();
     expect(sum(counts, amount)).toBe(200);
-    expect((await page.locator(".architecture").boundingBox())?.height).toBeLessThan(700);
+    expect((await getBox(page.locator(".architecture"))).height).toBeLessThan(700);
     expect(await downloadText(page, "Download SVG")).toMatch(/^<svg .*200 management clusters/);
 
     await resize(page, phoneViewport);
@@ -314,7 +314,7 @@ describe("the Overview page", () => {
     await waitForCurrentResults(page);
     await openDrawer(page);
     const drawer = page.locator(".drawer");
-    const figures = (await page.locator(".key-figures").boundingBox()) ?? {x: 0, width: Number.NaN};
+    const figures = await getBox(page.locator(".key-figures"));
     expect(figures.x + figures.width).toBeLessThanOrEqual((await drawer.boundingBox())?.x ?? 0);
 
     await page.locator(".key-figures .number").first().press("Enter");

@@ -57,6 +57,13 @@ export async function scrollIntoView(element: Locator): Promise<void> {
   await vi.waitFor(() => element.scrollIntoViewIfNeeded(), {timeout: 60_000});
 }
 
+type Box = NonNullable<Awaited<ReturnType<Locator["boundingBox"]>>>;
+
+/** Measures a visible element, and tries again if a new result replaces it meanwhile. */
+export function getBox(element: Locator): Promise<Box> {
+  return vi.waitUntil(() => element.boundingBox(), {timeout: 60_000});
+}
+
 /** Scrolls to a section that is calculated only while it is in view, and waits until it is current. */
 export async function revealSection(page: Page, id: string): Promise<void> {
   await waitForCurrentResults(page);

@@ -2,7 +2,7 @@ import {csvParse} from "d3-dsv";
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
 import {downloadText, goTo, readHeadline, visit} from "./browser.js";
-import {pressEach, waitForPaint, waitUntilStable} from "./rendering.js";
+import {getBox, pressEach, waitForPaint, waitUntilStable} from "./rendering.js";
 
 const getMap = (page: Page) => page.getByRole("application", {name: "Scale map"});
 const readoutFigures = (page: Page) => page.locator(".readout button.number").allTextContents();
@@ -110,9 +110,9 @@ describe("the Scale map page", () => {
       [200, "2"]
     ]) {
       await getMap(page).focus();
-      const dot = await getMap(page).locator(".fleet-dot").boundingBox();
-      const x = (dot?.x ?? 0) + (dot?.width ?? 0) / 2 + 8;
-      const y = (dot?.y ?? 0) + (dot?.height ?? 0) / 2 + 2;
+      const dot = await getBox(getMap(page).locator(".fleet-dot"));
+      const x = dot.x + dot.width / 2 + 8;
+      const y = dot.y + dot.height / 2 + 2;
       await page.mouse.move(x, y);
       const hovered = await readFigures();
       expect(hovered[0]).toBe(count);

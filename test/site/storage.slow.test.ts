@@ -5,7 +5,7 @@ import {fioFile, fioJob} from "../operations/health-check/fio-results.js";
 import {headroom} from "../support/headroom.js";
 import {downloadText, enter, openDrawer, visit} from "./browser.js";
 import {TODAY} from "./clock.js";
-import {waitUntilStable} from "./rendering.js";
+import {getBox, waitUntilStable} from "./rendering.js";
 
 const QUERY = "?clusters=900&regions=us-west,eu&centraliseMetrics=true&provider=aws&start=2030-01-01&horizon=12";
 const FLAGS = `--clusters 900 --regions us-west,eu --centralise-metrics true --provider aws --start 2030-01-01 --horizon 12 --today ${TODAY}`;
@@ -99,7 +99,7 @@ describe("the requirements per volume", () => {
     const read = async (label: string) =>
       Number((await etcd.locator(`[data-label="${label}"]`).innerText()).replace(/\D/g, ""));
     const [bar, peak, tick] = await Promise.all(
-      [".pool-bar", ".pool-bar i:not(.tick)", ".tick"].map((selector) => etcd.locator(selector).boundingBox())
+      [".pool-bar", ".pool-bar i:not(.tick)", ".tick"].map((selector) => getBox(etcd.locator(selector)))
     );
 
     const drawn = Number(peak?.width) / (Number(tick?.x) + Number(tick?.width) - Number(bar?.x));

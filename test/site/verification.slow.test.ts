@@ -11,7 +11,7 @@ import {tempDirForTest} from "../support/temporary.js";
 import {readHeadline, visit} from "./browser.js";
 import {TODAY} from "./clock.js";
 import {open, reload} from "./page-load.js";
-import {revealSection} from "./rendering.js";
+import {getBox, revealSection} from "./rendering.js";
 import {findAxeViolations} from "./violations.js";
 
 function loadSnapshot(page: Page, text: string): Promise<void> {
@@ -25,7 +25,7 @@ describe("the Health check page", () => {
     const drop = (name: string, text: string) =>
       page.locator("#own-files").setInputFiles({name, mimeType: "text/plain", buffer: Buffer.from(text)});
     const tops = await Promise.all(
-      ["h1", "#cluster", ".drop"].map(async (part) => (await page.locator(part).boundingBox())?.y ?? 0)
+      ["h1", "#cluster", ".drop"].map(async (part) => (await getBox(page.locator(part))).y)
     );
     expect(tops).toEqual(tops.toSorted((a, b) => a - b));
     expect(await page.locator(".scenario").isVisible()).toBe(false);
