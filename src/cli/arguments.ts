@@ -88,7 +88,7 @@ const FLEET_COMMANDS = "plan bom grow designs layouts risk explain sweep config 
 const flagsByName = new Map<string, CliFlagDefinition & {readonly key: string}>(
   Object.entries(cliFlagDefinitions).map(([key, flag]) => [toFlagName(key), {...flag, key}])
 );
-const findFieldKey = (flag: string) => fieldKeys.find((key) => toFlagName(key) === flag);
+const fieldKeysByFlag = new Map(fieldKeys.map((key) => [toFlagName(key), key]));
 
 /** Matches a flag value that names a file: a spreadsheet, "-" for standard input, or a path such as /dev/fd/63. */
 const TABLE_FILE = /\.(?:csv|tsv|txt|xlsx|json|ya?ml|md)(?:\.gz)?$|^-$|^[^:/]*\/[^:]*$/i;
@@ -321,7 +321,7 @@ function checkPositionalArguments(name: string, positional: readonly string[]): 
 
 /** Returns the commands that accept a flag, or undefined if the flag is unknown. */
 function findCommandsForFlag(flag: string): readonly string[] | undefined {
-  if (findFieldKey(flag)) return cliCommandNames.filter((name) => name !== "prices");
+  if (fieldKeysByFlag.has(flag)) return cliCommandNames.filter((name) => name !== "prices");
   return flagsByName.get(flag)?.commands;
 }
 
@@ -351,7 +351,7 @@ function checkFlag({flag, typedName, text}: GivenFlag, name: string): string | u
 
 /** Returns the internal names of a command's flags, or of all flags if `name` is "". */
 function listFlagsOfCommand(name: string): string[] {
-  return [...fieldKeys.map(toFlagName), ...flagsByName.keys()].filter(
+  return [...fieldKeysByFlag.keys(), ...flagsByName.keys()].filter(
     (flag) => !name || findCommandsForFlag(flag)?.includes(name)
   );
 }
@@ -381,7 +381,7 @@ function readFlag(flag: string, text: string, command: ParsedCommand): Partial<P
   if (definition?.value === "FILE...") return {[definition.key]: [...(command[definition.key as "fio"] ?? []), text]};
   if (definition) return {[definition.key]: definition.read(text, name)};
 
-  const key = findFieldKey(flag) ?? "name";
+  const key = fieldKeysByFlag.get(flag) ?? "name";
   if (key === "approved" && !INLINE_APPROVAL.test(text)) return {approvedFile: text};
   const isFile =
     key === "milestones"

@@ -1,6 +1,7 @@
 // Loads and validates the tables in data/ for the site's loaders and the CLI. The compiled CLI uses compiled-tables.ts
 // instead, which must export the same names.
 
+import {lazy} from "../lib/common/engine/value.js";
 import {type LoadedDataTables, loadCatalog} from "../lib/inputs/catalog/load.js";
 import {loadPlaces, type Place} from "../lib/inputs/catalog/place-schemas.js";
 import type {PriceBook, PriceBookId} from "../lib/inputs/catalog/price-books.js";
@@ -25,8 +26,8 @@ export function loadBuiltInTables(): Promise<LoadedDataTables> {
 /** Loads and validates a built-in price book, which holds the prices of one cloud or of on-premises hardware. */
 export const loadBuiltInPriceBook = (id: PriceBookId): Promise<PriceBook> => loadPriceBook(id, readDataFile);
 
-/** Loads and validates the gazetteer, from which region names get their locations. */
-export const loadBuiltInPlaces = (): readonly Place[] => loadPlaces(readDataFile);
+/** Loads and validates the gazetteer, from which region names get their locations. The result is cached. */
+export const loadBuiltInPlaces: () => readonly Place[] = lazy(() => loadPlaces(readDataFile));
 
 /** Loads the queries, scripts and messages with which the health check measures a running cluster. */
 export const loadBuiltInHealthCheckTables = (catalog: Catalog): HealthCheckDefinitions =>

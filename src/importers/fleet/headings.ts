@@ -202,7 +202,10 @@ export function listImpliedFields(names: readonly string[]): string[] {
 export const countFleetHeadings = (names: readonly string[]): number =>
   names.map(readHeading).filter(({measure, subject}) => measure ?? subject).length;
 
-export function readHeading(text: string): Heading {
+/** The result is cached, because the search for a header row reads the same cells several times. */
+export const readHeading: (text: string) => Heading = memoize(parseHeading, (text) => [text]);
+
+function parseHeading(text: string): Heading {
   const all = toWords(text);
   const [, size] = NODES_EACH.exec(all) ?? [];
   const [before = "", after] = all.replace(ASIDE, "").split(PER);

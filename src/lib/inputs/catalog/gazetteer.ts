@@ -2,6 +2,7 @@
 // if it accounts for every word of the name.
 
 import {group} from "d3-array";
+import {memoize} from "../../common/engine/memoize.js";
 import {lazy} from "../../common/engine/value.js";
 import {measureDistanceKm} from "./distance.js";
 import type {Place} from "./place-schemas.js";
@@ -59,14 +60,16 @@ interface Mention {
   readonly end: number;
 }
 
+const indexPlaces = memoize((places: readonly Place[]) =>
+  group(
+    places.flatMap((place) => listKeys(place).map((key) => ({key, place}))),
+    ({key}) => key
+  )
+);
+
 /** Returns a function that matches names with a gazetteer, which it loads and indexes on first use. */
 export function createPlaceFinder(loadPlaces: () => readonly Place[]): PlaceFinder {
-  const getIndex = lazy(() =>
-    group(
-      loadPlaces().flatMap((place) => listKeys(place).map((key) => ({key, place}))),
-      ({key}) => key
-    )
-  );
+  const getIndex = lazy(() => indexPlaces(loadPlaces()));
 
   return (name) => {
     const words = toWords(name);
