@@ -1,7 +1,7 @@
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
 import {downloadText, enter, goTo, visit} from "./browser.js";
-import {waitUntilStable} from "./rendering.js";
+import {getBox, revealAllSections, waitUntilStable} from "./rendering.js";
 
 const rancher =
   "clusters=350&machines=9000&regions=dc1,dc2&platform=rancher&etcdNodes=own&provider=vsphere&objectRetentionDays=396&centraliseMetrics=true";
@@ -174,6 +174,7 @@ describe("printing", () => {
     const {page} = await visit(path, {example: true, folded: false});
     await page.getByRole("textbox", {name: "Rationale"}).fill("We accept the failover risk until the next expansion.");
     await page.getByRole("heading", {name: "Inputs and assumptions"}).waitFor();
+    await revealAllSections(page);
     await waitUntilStable(page);
     expect(Math.max(await countSheets(page, "A4"), await countSheets(page, "Letter"))).toBeLessThanOrEqual(3);
 
@@ -193,6 +194,7 @@ describe("printing", () => {
         .getByRole("textbox", {name: "Rationale"})
         .fill("We accept the failover risk until the next expansion.");
       await page.getByText(/^Recommended/).waitFor({timeout: 90_000});
+      await revealAllSections(page);
       await waitUntilStable(page);
       expect(await page.locator("#assumes li").count()).toBeGreaterThanOrEqual(3);
       expect(await page.locator("#risks li").count()).toBeGreaterThan(0);
@@ -202,6 +204,20 @@ describe("printing", () => {
     },
     180_000
   );
+
+  test("an incomplete printout has its warning on the memo's first sheet, and the options fill the width", async () => {
+    const {page} = await visit(`pages/memo?${rancher}`);
+    await page.locator(".row-note").waitFor({timeout: 90_000});
+    await revealAllSections(page);
+    await page.addStyleTag({content: "#appendix, #appendix ~ *, .memo ~ * {display: none !important}"});
+    await page.locator("#map").evaluate((section) => section.toggleAttribute("data-pending", true));
+    expect(await countSheets(page, "Letter")).toBe(1);
+
+    await page.emulateMedia({media: "print"});
+    const table = await getBox(page.locator(".layouts table"));
+    const lastCell = await getBox(page.locator(".layouts .chosen > :last-child"));
+    expect(lastCell.x + lastCell.width).toBeCloseTo(table.x + table.width, -1);
+  });
 
   test("the printed Overview lists its inputs and hides its controls", async () => {
     const {page} = await visit(`?${rancher}`, {folded: false});
