@@ -36,7 +36,8 @@ try {
 }
 
 function runFramework(): void {
-  const {status, stdout, stderr} = spawnSync(process.execPath, [...v8Flags, frameworkCli, "build"], {
+  const args = [...v8Flags, "--import", "./scripts/framework-hashes.js", frameworkCli, "build"];
+  const {status, stdout, stderr} = spawnSync(process.execPath, args, {
     encoding: "utf8",
     maxBuffer: Number.POSITIVE_INFINITY, // An added loader can log any amount.
     env: {...process.env, HEADROOM_STAGING: staging}
