@@ -2,7 +2,7 @@
 
 import {copyFileSync, readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
-import {formatThirdPartyNotices} from "./licenses.js";
+import {FONT_PACKAGE, formatThirdPartyNotices} from "./licenses.js";
 import {makeImportsRetryable} from "./retry-imports.js";
 import {assertPatternMatches, type RewriteStep} from "./rewrite.js";
 import {addPagePolicy, HEADER_POLICY} from "./security-policy.js";
@@ -38,7 +38,7 @@ export function finishSite(out: string, packages: readonly string[]): void {
   copyFileSync("data/verify/headroom-cluster.sh", join(out, "headroom-cluster.sh"));
   writeFileSync(
     join(out, "third-party-notices.txt"),
-    formatThirdPartyNotices("site", [...frameworkPackages, ...packages])
+    formatThirdPartyNotices("site", [...frameworkPackages, FONT_PACKAGE, ...packages])
   );
   writeFileSync(join(out, "content-security-policy.txt"), `${HEADER_POLICY}\n`);
 }

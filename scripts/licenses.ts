@@ -8,6 +8,9 @@ const DATA_NOTICE = `Place names come from GeoNames (https://www.geonames.org/),
 Azure documentation (https://github.com/MicrosoftDocs/azure-docs). Headroom selects, rounds and averages them.
 Both are licensed under CC BY 4.0 (https://creativecommons.org/licenses/by/4.0/).`;
 
+/** The site and the saved web page contain this font, which no module imports. */
+export const FONT_PACKAGE = "@fontsource-variable/inter";
+
 /** Lists the names of the packages that the files of a bundle come from. */
 export function listPackages(files: readonly string[]): string[] {
   return files.flatMap((file) => /node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file.replaceAll("\\", "/"))?.[1] ?? []);

@@ -66,6 +66,7 @@ export function formatOfflinePolicy(script: string): string {
     ["worker-src blob:"],
     ["style-src 'unsafe-inline'"],
     ["img-src data: blob:"],
+    ["font-src data:"],
     ["base-uri 'none'"],
     ["form-action 'none'"]
   ]);

@@ -8,7 +8,7 @@ import config, {brand, disclaimer, icon} from "../../observablehq.config.js";
 import type {PackedOverview} from "../../src/components/web-page/unpack.js";
 import {escapeHtml} from "../../src/lib/common/text/html.js";
 import type {WebPageTemplate} from "../../src/lib/outputs/web-page/page.js";
-import {formatThirdPartyNotices} from "../licenses.js";
+import {FONT_PACKAGE, formatThirdPartyNotices} from "../licenses.js";
 import {formatOfflinePolicy} from "../security-policy.js";
 import {bundleOverview} from "./bundle.js";
 
@@ -24,7 +24,7 @@ export async function buildWebPageTemplate(): Promise<WebPageTemplate> {
     bundleFile("src/style/web-page-summary.css")
   ]);
   const overview: PackedOverview = {script, style, html: renderLayout(body)};
-  const notices = `Headroom\n\n${readFileSync("LICENSE", "utf8")}\n${formatThirdPartyNotices("page", packages)}`;
+  const notices = `Headroom\n\n${readFileSync("LICENSE", "utf8")}\n${formatThirdPartyNotices("page", [FONT_PACKAGE, ...packages])}`;
 
   return {
     head: `${formatOfflinePolicy(unpack)}
@@ -49,6 +49,12 @@ function renderLayout(body: string): string {
 }
 
 async function bundleFile(path: string): Promise<string> {
-  const {outputFiles} = await build({entryPoints: [path], bundle: true, minify: true, write: false});
+  const {outputFiles} = await build({
+    entryPoints: [path],
+    bundle: true,
+    minify: true,
+    write: false,
+    loader: {".woff2": "dataurl"}
+  });
   return outputFiles.map(({text}) => text).join("");
 }

@@ -1,4 +1,4 @@
-// Renders the BOM table with its deltas from the baseline. The Overview and the BOM page share it.
+// Renders the BOM's figures with their differences from the baseline, and a table of them by tier, region or line.
 
 import {
   ALREADY_PAID_BOM_LINE_ID,
@@ -24,17 +24,15 @@ import type {KeyFigures} from "../lib/analyses/queries/overview.js";
 import {type Currency, formatCurrencyAmount} from "../lib/common/text/currency.js";
 import {formatCount, formatNumber} from "../lib/common/text/format.js";
 import {GLOBAL_REGION} from "../lib/inputs/scenario/parse.js";
-import {describeServersToOrder} from "../lib/notices/headline.js";
 import {renderDeltaFromBaseline, renderMoneyDeltaFromBaseline} from "./delta.js";
-import {dimElementWhenStale, type ElementChild, el, type UpdatablePageSection} from "./dom.js";
-import {patchChildren} from "./patch.js";
-import {renderOnPremisesHardwareInputs} from "./server-controls.js";
+import {dimElementWhenStale, type ElementChild, el} from "./dom.js";
 import {
   type BackgroundCalculationResult,
   buildBomInCurrency,
   dimUntilServerIsChosen,
   type PlanRenderContext
 } from "./state/live-plan.js";
+import {renderSwatch} from "./swatch.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "./table.js";
 
 /** The current and baseline plans that the BOM table compares, with their forecasts once those are available. */
@@ -62,185 +60,162 @@ export function buildCurrentAndBaselineBoms({live, baseline, forecast, baselineF
   };
 }
 
-/** Creates the Overview's BOM section with one row per tier. */
-export function createOverviewBomSection(): UpdatablePageSection<CurrentAndBaselinePlans> {
-  const element = el("div", "");
-
-  function show(view: CurrentAndBaselinePlans): void {
-    const link = el("a", {href: "./pages/bill.html#prerequisites"}, "Unpriced prerequisites");
-    patchChildren(element, [
-      el(
-        "div",
-        "section-head",
-        el("h2", "", "Bill of materials (BOM)"),
-        renderOnPremisesHardwareInputs(view.live.plan.scenario)
-      ),
-      renderBomTable(view, "tier"),
-      renderBomFootnote(view.live, link)
-    ]);
-
-    // The table may have outgrown the box that it was patched into.
-    for (const box of element.querySelectorAll<HTMLElement>(".table")) makeFocusableWhenScrollable(box);
-  }
-
-  return {element, show};
-}
-
-interface CellSettings {
-  /** Whether the column is hidden on phones. */
-  readonly isOptional?: boolean;
-  /**
-   * Locates a cell's value in the plan, so that a click can show its formula. For the vCPU column, the BOM line filter
-   * "role=etcd" gives "bought.role=etcd.vcpu.plan", and "" gives the path of the total.
-   */
-  readonly path: (condition: string) => string;
-}
-
-type NumberColumn = BomColumn & CellSettings;
-
 const createPurchasePath = (key: string) => (condition: string) => `bought.${condition || "totals"}.${key}.plan`;
 const createCostPath = (lineKey: string, planKey: string) => (condition: string) =>
   condition ? `cost.byLine.${condition}.${lineKey}.plan` : `cost.${planKey}.plan`;
 
-const cellSettings: Readonly<Record<keyof BomTotals, CellSettings>> = {
-  vms: {path: createPurchasePath("instances")},
-  vcpu: {path: createPurchasePath("vcpu")},
-  memoryGiB: {isOptional: true, path: createPurchasePath("memoryGiB")},
-  diskGiB: {isOptional: true, path: getTotalDiskGiBExplanationPath},
-  objectTB: {
-    isOptional: true,
-    path: (condition) => (condition ? `bill.${condition}.objectTB.plan` : "totals.objectTB.plan")
-  },
-  upfront: {isOptional: true, path: createCostPath("atStart", "upfront")},
-  monthly: {path: createCostPath("eachMonth", "eachMonth")},
-  amortized: {isOptional: true, path: createCostPath("month", "month")}
-};
+/**
+ * Locates a figure in the plan, so that a click can show its formula. For the vCPU column, the BOM line filter
+ * "role=etcd" gives "bought.role=etcd.vcpu.plan", and "" gives the path of the total.
+ */
+export const getFigurePath = (key: keyof BomTotals, condition: string): string => figurePaths[key](condition);
 
-const hardwareColumns = bomHardwareColumns.map((column) => ({...column, ...cellSettings[column.key]}));
-const costColumns = bomCostColumns.map((column) => ({...column, ...cellSettings[column.key]}));
+const figurePaths: Readonly<Record<keyof BomTotals, (condition: string) => string>> = {
+  vms: createPurchasePath("instances"),
+  vcpu: createPurchasePath("vcpu"),
+  memoryGiB: createPurchasePath("memoryGiB"),
+  diskGiB: getTotalDiskGiBExplanationPath,
+  objectTB: (condition) => (condition ? `bill.${condition}.objectTB.plan` : "totals.objectTB.plan"),
+  upfront: createCostPath("atStart", "upfront"),
+  monthly: createCostPath("eachMonth", "eachMonth"),
+  amortized: createCostPath("month", "month")
+};
 
 const noTotals = sumBomLines([]);
 
-/** Renders the BOM as a table grouped by tier, region or line item, with totals and deltas from the baseline. */
-export function renderBomTable(view: CurrentAndBaselinePlans, by: BomGrouping): HTMLElement {
+/** The numeric columns of a BOM table: those that the plan or its baseline has figures for. */
+export interface FigureColumns {
+  readonly bom: Bom;
+  readonly before: Bom;
+  /** @param targets the cells between the hardware and the costs */
+  readonly renderHeadings: (targets?: readonly HTMLElement[]) => HTMLElement[];
+  /**
+   * @param condition a filter for the row's BOM lines, such as "role=etcd". Pass "" for the total row, or `undefined`
+   *   for numbers that have no formula.
+   */
+  readonly renderCells: (
+    values: BomTotals,
+    baseline: BomTotals,
+    condition: string | undefined,
+    targets?: readonly HTMLElement[]
+  ) => HTMLElement[];
+}
+
+export function createFigureColumns(view: CurrentAndBaselinePlans): FigureColumns {
   const {live, forecast} = view;
   const {bom, before} = buildCurrentAndBaselineBoms(view);
   const total = sumBomLines(bom.lines);
   const totalBefore = sumBomLines(before.lines);
 
-  const isUsed = ({key}: NumberColumn) =>
+  const isUsed = ({key}: BomColumn) =>
     key === "monthly" ||
     bom.lines.some(({id}) => key === "upfront" && id === ALREADY_PAID_BOM_LINE_ID) ||
     total[key] > 0 ||
     totalBefore[key] > 0;
-  // Line by line, the specification gives the size of the object storage, and the location needs the column's space.
-  const hardware = hardwareColumns.filter((column) => isUsed(column) && !(by === "line" && column.key === "objectTB"));
+  // The specification gives the size of the object storage.
+  const hardware = bomHardwareColumns.filter((column) => isUsed(column) && column.key !== "objectTB");
   const isAmortized = [total, totalBefore].some(({amortized, monthly}) => amortized !== monthly);
-  const costs = costColumns.filter((column) => isUsed(column) && (isAmortized || column.key !== "amortized"));
+  const costs = bomCostColumns.filter((column) => isUsed(column) && (isAmortized || column.key !== "amortized"));
   const added = sumBomLines(bom.lines.filter(({id}) => isFirstOrderLineId(id)));
-  const isForecastCurrent = forecast?.input === live.input;
   const awaitsForecast = "forecast" in view && needsForecastForUpfront(live);
 
-  /**
-   * Renders a row's hardware, disk target and cost cells. Clicking a number shows its formula.
-   * @param condition a filter for the row's BOM lines, such as "role=etcd". Pass "" for the total row, or `undefined`
-   *   for numbers that are not clickable.
-   */
-  const renderFigures = (
-    values: BomTotals,
-    baseline: BomTotals,
-    condition: string | undefined,
-    targets: ElementChild
-  ) => {
-    const cell = (column: NumberColumn, currency?: Currency) => {
-      const isTotalUpfront = column.key === "upfront" && condition === "";
-      const path = condition === undefined || (condition === "" && added[column.key]) ? "" : column.path(condition);
-      const element = renderNumberCell(values[column.key], baseline[column.key], path, column, currency);
-      if (isTotalUpfront && awaitsForecast) dimElementWhenStale(element, isForecastCurrent);
-      return currency ? dimUntilServerIsChosen(element, live) : element;
-    };
-    return [hardware.map((column) => cell(column)), targets, costs.map((column) => cell(column, bom.currency))];
-  };
+  const getHeading = ({key, heading}: BomColumn) =>
+    key === "vms" && getMachineNoun(bom.lines) !== "VM" ? "Count" : heading;
+  const renderHeading = (column: BomColumn) =>
+    el("th", {scope: "col", "data-column": column.key, class: "numeric"}, getHeading(column));
 
-  const isListed = ({key, lines, upfront, amortized}: BomGroup) =>
-    lines.some(({tier}) => tier) || upfront || amortized || isFirstOrderLineId(key);
-  const groups = groupBom(bom, by).filter(isListed);
+  const renderCells: FigureColumns["renderCells"] = (values, baseline, condition, targets = []) => {
+    const renderCell = (column: BomColumn, currency?: Currency) => {
+      const {key} = column;
+      const path = condition === undefined || (condition === "" && added[key]) ? "" : getFigurePath(key, condition);
+      const cell = el(
+        "td",
+        {
+          "data-column": key,
+          "data-label": getHeading(column),
+          class: values[key] || baseline[key] ? "numeric" : "numeric none"
+        },
+        renderFigure(values[key], baseline[key], path, currency)
+      );
+      if (key === "upfront" && condition === "" && awaitsForecast)
+        dimElementWhenStale(cell, forecast?.input === live.input);
+      return currency ? dimUntilServerIsChosen(cell, live) : cell;
+    };
+    return [
+      ...hardware.map((column) => renderCell(column)),
+      ...targets,
+      ...costs.map((column) => renderCell(column, bom.currency))
+    ];
+  };
+  return {
+    bom,
+    before,
+    renderHeadings: (targets = []) => [...hardware.map(renderHeading), ...targets, ...costs.map(renderHeading)],
+    renderCells
+  };
+}
+
+/** Returns whether a group has a row. One without hardware or cost has none. */
+export const isListedGroup = ({key, lines, upfront, amortized}: BomGroup): boolean =>
+  lines.some(({tier}) => tier) || upfront !== 0 || amortized !== 0 || isFirstOrderLineId(key);
+
+/** Renders the BOM as a table grouped by tier, region or line item, with totals and deltas from the baseline. */
+export function renderBomTable(view: CurrentAndBaselinePlans, by: BomGrouping): HTMLElement {
+  const {bom, before, renderHeadings, renderCells} = createFigureColumns(view);
+  const groups = groupBom(bom, by).filter(isListedGroup);
   const groupsBefore = new Map(
     groupBom(before, by)
-      .filter(isListed)
+      .filter(isListedGroup)
       .map((group) => [group.key, group])
   );
   const rows = groups.map((group) => {
-    const figures = renderFigures(
-      group,
-      groupsBefore.get(group.key) ?? noTotals,
-      group.condition || undefined,
-      renderTargetCells(group)
-    );
+    const baseline = groupsBefore.get(group.key) ?? noTotals;
+    const figures = renderCells(group, baseline, group.condition || undefined, renderTargetCells(group));
     const row = el("tr", "", renderLabelCells(group, by), figures);
-    return isFirstOrderLineId(group.key) ? dimElementWhenStale(row, isForecastCurrent) : row;
+    return isFirstOrderLineId(group.key) ? dimElementWhenStale(row, view.forecast?.input === view.live.input) : row;
   });
   const removedRows = [...groupsBefore.values()].flatMap((group) => {
     if (groups.some(({key}) => key === group.key)) return [];
     const labels = renderLabelCells(group, by, ["Removed"]);
-    return el("tr", "removed", labels, renderFigures(noTotals, group, undefined, createEmptyCells(2)));
+    return el("tr", "quiet removed", labels, renderCells(noTotals, group, undefined, createEmptyCells(2)));
   });
 
-  const heading = ({key, heading, isOptional}: NumberColumn) =>
-    el(
-      "th",
-      {scope: "col", "data-column": key, class: `figure${isOptional ? " optional" : ""}`},
-      key === "vms" && getMachineNoun(bom.lines) !== "VM" ? "Count" : heading
-    );
-  const head = el(
-    "tr",
-    "",
-    renderLabelHeadings(by),
-    hardware.map(heading),
-    ["Min. IOPS/disk", "p99 write latency"].map((text) => el("th", {scope: "col", class: "numeric optional"}, text)),
-    costs.map(heading)
-  );
-  const totalLabel = el("th", {scope: "row"}, "Total");
-  const spacer = el("td", {class: "optional", colspan: by === "line" && "2"});
-  const totalRow = el("tr", "", totalLabel, spacer, renderFigures(total, totalBefore, "", createEmptyCells(2)));
+  const targets = targetHeadings.map((text) => el("th", {scope: "col", class: "numeric"}, text));
+  const head = el("tr", "", renderLabelHeadings(by), renderHeadings(targets));
+  const totals = renderCells(sumBomLines(bom.lines), sumBomLines(before.lines), "", createEmptyCells(2));
+  const totalRow = el("tr", "", el("th", {scope: "row"}, "Total"), createEmptyCells(by === "line" ? 2 : 1), totals);
 
   const table = el("table", "", el("thead", "", head), el("tbody", "", rows, removedRows), el("tfoot", "", totalRow));
   return makeFocusableWhenScrollable(
-    el("div", {class: `table bom by-${by}`, role: "region", "aria-label": "Bill of materials"}, table)
+    el("div", {class: `table stacks bom by-${by}`, role: "region", "aria-label": `BOM by ${by}`}, table)
   );
 }
 
-function renderNumberCell(
-  value: number,
-  baseline: number,
-  path: string,
-  column: NumberColumn,
-  currency?: Currency
-): HTMLElement {
-  const format = currency ? (amount: number) => formatCurrencyAmount(amount, currency) : formatNumber;
-  const figure = value === 0 ? "–" : path ? renderExplainableNumber(value, path, format) : format(value);
-  const change = currency
-    ? renderMoneyDeltaFromBaseline(value, baseline, currency)
-    : renderDeltaFromBaseline(value, baseline);
-  return el("td", {"data-column": column.key, class: `figure${column.isOptional ? " optional" : ""}`}, figure, change);
-}
+const targetHeadings = ["IOPS per disk", "p99 latency"];
 
-function renderLabelHeadings(by: BomGrouping): HTMLElement[] {
-  const optional = {tier: ["Specification"], region: ["Contents"], line: ["Location", "Specification"]}[by];
+function renderFigure(value: number, baseline: number, path: string, currency?: Currency): ElementChild {
+  const format = currency ? (amount: number) => formatCurrencyAmount(amount, currency) : formatNumber;
   return [
-    el("th", {scope: "col"}, by === "region" ? "Region" : "Tier"),
-    ...optional.map((text) => el("th", {scope: "col", class: "optional"}, text))
+    value === 0 ? "–" : path ? renderExplainableNumber(value, path, format) : format(value),
+    currency ? renderMoneyDeltaFromBaseline(value, baseline, currency) : renderDeltaFromBaseline(value, baseline)
   ];
 }
 
-/** Renders the table cells that name a BOM row. On a phone, the location and details move into the row heading. */
+function renderLabelHeadings(by: BomGrouping): HTMLElement[] {
+  const others = {tier: ["Specification"], region: ["Contents"], line: ["Location", "Specification"]}[by];
+  return [
+    el("th", {scope: "col"}, by === "region" ? "Region" : "Tier"),
+    ...others.map((text) => el("th", {scope: "col"}, text))
+  ];
+}
+
+/** Renders the table cells that name a BOM row. */
 function renderLabelCells(group: BomGroup, by: BomGrouping, texts = describeGroup(group, by)): HTMLElement[] {
   const details = texts.map((text) => text.replace(/(?<=[\d×]) /g, "\u00a0")); // A number stays with its unit.
   const location = by === "line" ? [describeLocation(group.lines)] : [];
   const shortfall = group.lines.find((line) => line.shortfall)?.shortfall;
   const existing = describeExistingNodes(group.lines);
-  const swatch = group.tier && el("i", `swatch tier-${group.tier}`);
-  const summary = el("small", "phone-only", [...location, ...details].filter(Boolean).join("; "));
+  const swatch = group.tier && renderSwatch(group.tier);
   const detailLines = details.map((text) => el("div", "", text));
   return [
     el(
@@ -248,12 +223,11 @@ function renderLabelCells(group: BomGroup, by: BomGrouping, texts = describeGrou
       {scope: "row"},
       swatch,
       group.name,
-      summary,
       existing && el("small", "", existing),
       shortfall && el("small", "shortfall", `Too small. ${shortfall}.`)
     ),
-    ...location.map((text) => el("td", "optional", text)),
-    el("td", "optional", detailLines)
+    ...location.map((text) => el("td", "", text)),
+    el("td", "specification", detailLines)
   ];
 }
 
@@ -275,35 +249,30 @@ function describeGroup({lines, condition}: BomGroup, by: BomGrouping): string[] 
   return [clusters ? `${clusters} management cluster${clusters === 1 ? "" : "s"}` : "Shared services"];
 }
 
-function renderTargetCells({lines, iops, latencyMs}: BomGroup): HTMLElement[] {
-  const cell = (key: "iops" | "latencyMs", value: number | undefined, format: (value: number) => string) => {
-    const line = lines.find((candidate) => candidate[key] === value);
-    return el("td", "numeric optional", renderExplainableNumber(value, `bill.${line?.id}.${key}`, format));
-  };
+/** Renders a group's strictest disk target, or "–" if it has none. */
+export function renderTarget(
+  group: BomGroup,
+  key: "iops" | "latencyMs",
+  format: (value: number) => string
+): HTMLElement | string {
+  const line = group.lines.find((candidate) => candidate[key] === group[key]);
+  return renderExplainableNumber(group[key], `bill.${line?.id}.${key}`, format);
+}
+
+function renderTargetCells(group: BomGroup): HTMLElement[] {
   // A tier's highest target can apply to only some of its disks.
-  const prefix = lines.some((line) => line.iops !== iops) ? "up to " : "";
-  return [
-    cell("iops", iops, (value) => prefix + formatNumber(value)),
-    cell("latencyMs", latencyMs, (ms) => `≤ ${formatNumber(ms)} ms`)
+  const prefix = group.lines.some(({iops}) => iops !== group.iops) ? "up to " : "";
+  const targets = [
+    renderTarget(group, "iops", (value) => prefix + formatNumber(value)),
+    renderTarget(group, "latencyMs", (ms) => `≤ ${formatNumber(ms)} ms`)
   ];
+  return targets.map((target, index) =>
+    el("td", {class: target === "–" ? "numeric none" : "numeric", "data-label": targetHeadings[index]}, target)
+  );
 }
 
 function createEmptyCells(count: number): HTMLElement[] {
-  return Array.from({length: count}, () => el("td", "optional"));
-}
-
-/** Renders the footnote below the BOM table: the servers to order, and then the `notes`. */
-export function renderBomFootnote(live: PlanRenderContext, notes: ElementChild): HTMLElement {
-  const {plan, catalog} = live;
-  const {provisioned, cost} = plan;
-  const servers = provisioned && cost && describeServersToOrder(provisioned, cost, catalog);
-  return el(
-    "p",
-    "footnote",
-    servers && [dimUntilServerIsChosen(el("b", "", servers), live), " "],
-    servers && "Server cost is allocated by vCPU, memory and disk. ",
-    notes
-  );
+  return Array.from({length: count}, () => el("td", ""));
 }
 
 /** Returns whether the upfront cost is unknown, because only the forecast subtracts what the user has. */

@@ -1,21 +1,15 @@
-// Charts the fleet's forecast against its capacity, and lists the actions that are numbered on the chart's time axis.
+// Charts the fleet's forecast against its capacity.
 // The chart follows a slider, and Plot can only start over, so it is plain SVG that is updated in place.
 
 import {max, min, range, ticks} from "d3-array";
-import {type ActionPlanStep, formatActionDeadline} from "../lib/analyses/growth/actions.js";
 import type {OverviewPageGrowthForecast} from "../lib/analyses/queries/overview.js";
-import {type Currency, convertDollarAmountsInText} from "../lib/common/text/currency.js";
-import {formatCount, formatNumber, splitSentences} from "../lib/common/text/format.js";
-import {toSentenceCase} from "../lib/common/text/sentence-case.js";
+import {formatCount, formatNumber} from "../lib/common/text/format.js";
 import {formatForecastDate, formatShortMonth} from "../lib/model/base/forecast-dates.js";
 import {appendChildren, type ElementChild, el} from "./dom.js";
 import {createFigure} from "./figure.js";
 import {patchChildren} from "./patch.js";
-import {getSiteRootUrl} from "./site-root.js";
-import {getTodayIsoDate} from "./state/today.js";
-import {collapseWithShowAllButton} from "./table.js";
 
-/** The fleet size and capacity by month, with the shortages and required actions to mark on the chart. */
+/** The fleet size and capacity by month, with the shortages and lead times to mark on the chart. */
 export type CapacityChartForecastData = Pick<OverviewPageGrowthForecast, "enough" | "months" | "shortages" | "actions">;
 
 type Month = Pick<OverviewPageGrowthForecast["months"][number], "date" | "clusters">;
@@ -31,8 +25,6 @@ export interface CapacityChart {
   readonly show: (forecast: CapacityChartForecastData, baseline?: ComparedForecast) => void;
 }
 
-/** How many growth actions, such as server orders, are marked on the chart and listed above "Show all". */
-const FIRST_ACTIONS = 5;
 /**
  * The highest capacity that the chart plots, as a multiple of the fleet size. A higher capacity appears only as a
  * label, because plotting it would flatten the fleet size line.
@@ -41,16 +33,15 @@ const MAX_CAPACITY_RATIO = 4;
 /** A smaller change of capacity gets no label, because it only follows the fleet's mix. */
 const MIN_STEP = 0.02;
 const HEIGHT_PX = 250;
-const margins = {left: 46, right: 46, top: 26, bottom: 48};
+const margins = {left: 52, right: 50, top: 26, bottom: 34};
 /** The months between two dates on the time axis, and the least width that each date needs. */
 const TICK_MONTHS = [1, 3, 6, 12, 24, 60];
 const TICK_WIDTH_PX = 80;
-const MARKER_WIDTH_PX = 27;
-const LABEL_WIDTH_PX = 44;
+const LABEL_WIDTH_PX = 50;
 
 /** Creates the chart of the forecast cluster count against capacity. */
 export function createCapacityChart(): CapacityChart {
-  const figure = createFigure("Capacity vs. forecast", (container, drawing) => patchChildren(container, [drawing]));
+  const figure = createFigure("Capacity and forecast", (container, drawing) => patchChildren(container, [drawing]));
   const legend = el("p", "legend");
   figure.element.append(legend);
 
@@ -119,14 +110,8 @@ function drawChart(forecast: CapacityChartForecastData, baseline: readonly Month
   const levels = months.filter(({capacity}, index) => !index || isStep(months[index - 1]?.capacity ?? null, capacity));
   const labeledLevels = clusterByDistance(levels, x, LABEL_WIDTH_PX).flatMap(([level]) => level ?? []);
 
-  const numberedActions = actions.slice(0, actions.length > FIRST_ACTIONS + 2 ? FIRST_ACTIONS : undefined);
-  const markers = clusterByDistance(numberedActions, x, MARKER_WIDTH_PX).map((group) => {
-    const ends = new Set(
-      [group[0], group.at(-1)].map((action) => numberedActions.indexOf(action as ActionPlanStep) + 1)
-    );
-    return {date: group[0]?.date ?? "", text: [...ends].join("–")};
-  });
-  const lane = floor + 14;
+  const orders = actions.filter(({date, neededBy}) => neededBy > date);
+  const lane = floor + 6;
 
   // The line stops where the capacity is above the chart.
   const capacityLine = points.map((point, index) =>
@@ -154,11 +139,10 @@ function drawChart(forecast: CapacityChartForecastData, baseline: readonly Month
       "g",
       {"text-anchor": "middle"},
       listTickDates(origin.date, last.date, right - left).map((date) =>
-        text(x({date}), floor + 37, formatShortMonth(date))
+        text(x({date}), floor + 23, formatShortMonth(date))
       )
     ),
     path("room", `M${trace([...ceiling, ...points.toReversed()])}Z`),
-    path("shortage", shortages.map((shortage) => `M${x(shortage)},${floor}V${y(shortage.clusters)}`).join("")),
     path("compared", baseline.length ? `M${trace(baseline)}` : ""),
     path("capacity", capacityLine.join("")),
     path("fleet", `M${trace([origin, ...points])}`),
@@ -179,15 +163,7 @@ function drawChart(forecast: CapacityChartForecastData, baseline: readonly Month
       ),
       mark("g", {fill: "var(--accent)"}, text(right + 5, y(last.clusters), formatNumber(last.clusters)))
     ),
-    path("lead-times", numberedActions.map((action) => `M${x(action)},${lane}H${x({date: action.neededBy})}`).join("")),
-    mark(
-      "g",
-      {class: "markers"},
-      markers.map((marker) => [
-        mark("circle", {cx: x(marker), cy: lane, r: marker.text.length > 1 ? 12 : 9}),
-        text(x(marker), lane, marker.text)
-      ])
-    )
+    path("lead-times", orders.map((order) => `M${x(order)},${lane}H${x({date: order.neededBy})}`).join(""))
   );
 }
 
@@ -230,44 +206,4 @@ function clusterByDistance<Item>(items: readonly Item[], toPixel: (item: Item) =
     else groups.push([item]);
   }
   return groups;
-}
-
-/** Maps each kind of action plan item, such as a purchase or a quota increase, to the page that has its details. */
-const actionPages: Readonly<Record<ActionPlanStep["kind"], string>> = {
-  version: "configuration.html",
-  order: "orders.html#purchases",
-  reserve: "orders.html#purchases",
-  flags: "configuration.html",
-  quota: "limits.html",
-  limit: "limits.html",
-  "management-clusters": "configuration.html"
-};
-
-/** Renders the action plan as a numbered list. Each item has its deadline and main reason, and links to the details. */
-export function renderGrowthActionList(actions: readonly ActionPlanStep[], currency: Currency): HTMLElement {
-  const items = actions.map((action) =>
-    el(
-      "li",
-      "",
-      el("b", "", `${formatActionDeadline(action, getTodayIsoDate())}: `),
-      el(
-        "a",
-        {href: `${getSiteRootUrl()}pages/${actionPages[action.kind]}`},
-        convertDollarAmountsInText(action.what, currency)
-      ),
-      el("small", "", convertDollarAmountsInText(summarizeReason(action), currency))
-    )
-  );
-  return el(
-    "div",
-    "",
-    el("ol", {class: "do", "aria-label": "Action plan"}, items),
-    collapseWithShowAllButton(items, FIRST_ACTIONS)
-  );
-}
-
-/** Returns the first sentence of an action's reason. An order keeps all of it, which may include a delivery date. */
-function summarizeReason({kind, why}: ActionPlanStep): string {
-  const text = toSentenceCase(why).replace(/\.?$/, ".");
-  return kind === "order" ? text : (splitSentences(text)[0] ?? text);
 }

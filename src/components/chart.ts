@@ -14,9 +14,9 @@ export function renderChart(
 }
 
 /** A generous estimate of a character's width in pixels. It suits short axis labels, which have few spaces. */
-const WIDE_CHARACTER_PX = 7;
-const AVERAGE_CHARACTER_PX = 6;
-const LINE_HEIGHT_PX = 12;
+const WIDE_CHARACTER_PX = 8;
+const AVERAGE_CHARACTER_PX = 7;
+const LINE_HEIGHT_PX = 13;
 const TICK_PX = 14;
 
 /** Returns the maximum width of y-axis labels in pixels. It is at most half the chart, so that bars fit on a phone. */

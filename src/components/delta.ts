@@ -12,9 +12,14 @@ export function renderDeltaFromBaseline(value: number, baseline: number, unit = 
 
 /** Renders the signed difference between two amounts in the display currency, such as "+$1,099". */
 export function renderMoneyDeltaFromBaseline(amount: number, baseline: number, currency: Currency): HTMLElement {
+  return renderDelta(formatMoneyDelta(amount, baseline, currency));
+}
+
+/** Formats the signed difference between two amounts in the display currency, or returns "" if they are equal. */
+export function formatMoneyDelta(amount: number, baseline: number, currency: Currency): string {
   // Two amounts that are cents apart can round to different dollars.
   const change = Math.abs(amount - baseline) < 1 ? 0 : Math.round(amount) - Math.round(baseline);
-  return renderDelta(change ? `${change > 0 ? "+" : ""}${formatCurrencyAmount(change, currency)}` : "");
+  return change ? `${change > 0 ? "+" : ""}${formatCurrencyAmount(change, currency)}` : "";
 }
 
 /** Renders a formatted difference as a pill, so that "9" and "+9" do not read as a sum. */

@@ -12,6 +12,7 @@ import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {findFieldKey, scenarioFields} from "../lib/inputs/scenario/fields.js";
 import {findOverridableScenarioEntry} from "../lib/inputs/scenario/overrides/targets.js";
 import type {Explanation} from "../lib/model/base/explanation.js";
+import {createDialog} from "./dialog.js";
 import {overrideTarget, readOnlyPlans, registeredPlans} from "./displayed-plans.js";
 import {createOverrideEditor} from "./override-editor.js";
 import {getSiteRootUrl} from "./site-root.js";
@@ -24,10 +25,10 @@ const explainByPath: typeof explainPlanOrBomNumberAtPath = (bomPlan, catalog, pa
     path
   );
 
-const title = html`<h2 id="explain-title"></h2>`;
+const title = html`<span id="explain-title"></span>`;
 const tree = html`<div class="tree"></div>`;
-const close = html`<button type="button" class="quiet" aria-label="Close explanation" onclick=${() => panel.close()}>×</button>`;
-const panel: HTMLDialogElement = html<HTMLDialogElement>`<dialog class="explain" aria-labelledby="explain-title"><header>${title}${close}</header>${tree}</dialog>`;
+const panel = createDialog(title, tree, {className: "explain"});
+const close = panel.querySelector(".close") as HTMLElement;
 let activePath = "";
 let activePlanName = "";
 /**

@@ -1,14 +1,19 @@
 // Wraps a chart in a responsive, accessible figure. It does not import Plot, because an added page has its own copy.
 
+import {memoize} from "../lib/common/engine/memoize.js";
 import {el} from "./dom.js";
 import {createPlanDownloadButton} from "./download.js";
 
 const lastWidthByTitle = new Map<string, number>();
 const INITIAL_WIDTH_PX = 800;
-/**
- * The minimum width at which a chart is laid out. In a narrower container, such as in print, it is scaled down to fit.
- */
-const MIN_WIDTH_PX = 320;
+/** A chart is laid out for text of this size. */
+const CHART_FONT_PX = 13;
+
+/** Returns the factor by which a chart is enlarged, so that its text is as large as the footer's. */
+const getChartScale = memoize((_windowWidth: number): number => {
+  const {fontSize} = getComputedStyle(document.querySelector("footer") ?? document.body);
+  return Math.max(1, Number.parseFloat(fontSize) / CHART_FONT_PX || 1);
+});
 
 /** A chart that stays on the page while its data changes. */
 export interface Figure {
@@ -63,7 +68,7 @@ export function createFigure(title: string, insert: (container: Element, plot: E
     if (!content) return;
 
     const [drawPlot, description] = content;
-    const plot = drawPlot(Math.max(MIN_WIDTH_PX, width));
+    const plot = drawPlot(Math.floor(width / getChartScale(innerWidth)));
     // A chart with a legend is a figure that contains the SVG.
     const picture = plot.matches("svg") ? plot : plot.querySelector(":scope > svg");
     // The chart has one accessible name, so its marks need none.

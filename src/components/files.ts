@@ -14,13 +14,13 @@ export function downloadFile(name: string, content: BlobPart): void {
   setTimeout(() => URL.revokeObjectURL(url), REVOKE_MS);
 }
 
-/** Creates a Download menu that contains the given download buttons. */
+/** Creates the menu of the files that have no button of their own. */
 export const createDownloadMenu = (...files: readonly HTMLElement[]): HTMLElement =>
-  createDropdownMenu("Download", ...files);
+  createDropdownMenu("Other files", ...files);
 
 /** Creates a button that opens a dropdown menu. Pressing Escape or clicking elsewhere closes the menu. */
 export function createDropdownMenu(title: string, ...commands: readonly HTMLElement[]): HTMLDetailsElement {
-  const menu = el("details", "downloads", el("summary", "", title), el("div", "", commands));
+  const menu = el("details", "menu", el("summary", "button", title), el("div", "", commands));
   closeMenuOnDismiss(menu);
   return menu;
 }

@@ -27,7 +27,7 @@ export function renderRemainingCapacityTable(
     return {
       Resource: html`${row.name} <small>${row.note}</small>`,
       " ": renderUtilizationBar(row, row.later ?? 0),
-      "Current usage": isExplained
+      "Usage today": isExplained
         ? html`<span>${renderExplainableNumber(row.used, `limits.${row.id}.demand`, () => used)} of ${renderExplainableNumber(row.maximum, `limits.${row.id}.capacity`, () => capacity)}</span>`
         : now,
       ...(until && {[formatForecastDate(until)]: html`<span>${later}</span>`}),
@@ -36,8 +36,8 @@ export function renderRemainingCapacityTable(
   });
 
   const legend = until
-    ? `Dark bars show current usage and light bars show the forecast for ${formatForecastDate(until)}`
-    : "Bars show current usage";
+    ? `Dark bars show usage today and light bars show the forecast for ${formatForecastDate(until)}`
+    : "Bars show usage today";
   const element = renderTable(
     `Assumes that no capacity is added later. ${legend}. The line marks usable capacity.`,
     cells,

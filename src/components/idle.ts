@@ -23,7 +23,8 @@ async function waitForQuiet(): Promise<void> {
 }
 
 function isQuiet(): boolean {
-  if (!isScenarioSettled() || Object.values(workers).some(({isBusy}) => isBusy)) return false;
+  const {stops: _, ...urgent} = workers;
+  if (!isScenarioSettled() || Object.values(urgent).some(({isBusy}) => isBusy)) return false;
   return ![...document.querySelectorAll("[aria-busy=true], observablehq-loading")].some((element) => {
     const {top, bottom} = element.getBoundingClientRect();
     return top < innerHeight && bottom > 0 && !element.closest("[data-pending], details:not([open])");

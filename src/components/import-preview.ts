@@ -16,6 +16,8 @@ import type {DecodedSheet} from "../lib/common/text/files.js";
 import {upperFirst} from "../lib/common/text/format.js";
 import {getErrorMessage} from "../lib/common/text/parse.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
+import {createDialog, showDialog} from "./dialog.js";
+import {createButton} from "./dom.js";
 import {renderEncoding, renderSheets} from "./import-file.js";
 import {
   renderCellProblems,
@@ -88,9 +90,11 @@ export function openImportPreview(options: ImportPreviewOptions): void {
   const rows = html`<div></div>`;
   const mapping = html`<div></div>`;
   const applyButton = html<HTMLButtonElement>`<button type="button" class="primary">${applyLabel}</button>`;
-  const dialog: HTMLDialogElement = html<HTMLDialogElement>`<dialog class="import-preview" aria-label="Import preview">
-    <h2 tabindex="-1" autofocus>Import ${fileName}</h2>${choices}${result}${rows}${mapping}
-    <div class="row">${applyButton}<button type="button" onclick=${() => dialog.close()}>Cancel</button></div></dialog>`;
+  const dialog = createDialog(`Import ${fileName}`, [choices, result, rows, mapping], {
+    className: "import-preview",
+    name: "Import preview",
+    actions: [createButton("Cancel", () => dialog.close()), applyButton]
+  });
 
   const showError = (error: unknown, notes: readonly string[] = []) => {
     pending = undefined;
@@ -200,15 +204,14 @@ export function openImportPreview(options: ImportPreviewOptions): void {
       showError(error);
     }
   });
-  dialog.addEventListener("close", () => dialog.remove());
 
   update();
   if (skipsIfClear && pending?.apply && !pending.notes.length) {
     pending.apply();
     return;
   }
-  document.body.append(dialog);
-  dialog.showModal();
+  showDialog(dialog);
+  dialog.querySelector("h2")?.focus();
 }
 
 /** Each invalid cell takes one more pass over the list, so the dialog lists this many at a time. */

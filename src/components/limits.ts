@@ -14,6 +14,8 @@ export const formatLimitChartLabel = ({label, of}: Pick<EvaluatedCapacityLimit, 
   of ? `${label} (${getLimitSubjectDisplayName(of)})` : label;
 
 interface LimitBar extends Pick<EvaluatedCapacityLimit, "label" | "of" | "status" | "utilisation"> {
+  /** The share of the limit that can be used, if that leaves headroom. */
+  readonly usableShare?: number | undefined;
   /** The simulated range of `utilisation`. It is absent for a measurement, and until the first simulation finishes. */
   readonly range?: P10P90Interval | undefined;
 }
@@ -24,19 +26,18 @@ const AXIS_MAX = 1.2;
 const NARROW_WIDTH_PX = 600;
 
 /**
- * Charts each capacity limit's utilization as a bar, with a line from its P10 to its P90. A dashed line labeled
- * `thresholdLabel` marks `threshold`, the utilization (0 to 1) at which the user should act.
+ * Charts each capacity limit's utilization as a bar, with a line from its P10 to its P90. A tick marks where
+ * a limit's headroom begins.
  *
  * @param areRangesCurrent whether the ranges were simulated for these bars. Outdated ranges are dimmed.
  */
 export function renderLimitUtilizationChart(
   title: string,
   limits: readonly LimitBar[],
-  threshold = 1,
-  thresholdLabel = "",
   areRangesCurrent = true
 ): HTMLElement {
   const ranges = limits.flatMap((limit) => (limit.range ? {...limit, ...limit.range} : []));
+  const withHeadroom = limits.filter(({usableShare = 1}) => usableShare < 1);
   const dimRanges: Plot.RenderFunction = (index, scales, values, dimensions, context, next) => {
     const lines = next?.(index, scales, values, dimensions, context);
     return lines ? dimElementWhenStale(lines, areRangesCurrent) : null;
@@ -56,8 +57,15 @@ export function renderLimitUtilizationChart(
         fill: ({status}) => (status === "over" ? "var(--warm)" : "var(--accent)")
       }),
       Plot.ruleY(ranges, {y: formatBarLabel, x1: "p10", x2: "p90", className: "ranges", render: dimRanges}),
-      Plot.ruleX([threshold, 1], {stroke: "var(--warm)", strokeDasharray: "4 4"}),
-      Plot.text([threshold], {...ruleLabel, x: Plot.identity, text: () => thresholdLabel, textAnchor: "end"}),
+      Plot.tickX(withHeadroom, {x: "usableShare", y: formatBarLabel, strokeWidth: 2}),
+      Plot.text(withHeadroom.slice(0, 1), {
+        ...ruleLabel,
+        x: "usableShare",
+        text: () => "Usable",
+        fill: "var(--ink)",
+        textAnchor: "end"
+      }),
+      Plot.ruleX([1], {stroke: "var(--warm)", strokeDasharray: "4 4"}),
       Plot.text([1], {...ruleLabel, x: Plot.identity, text: () => "Limit", textAnchor: "start"})
     ]
   });

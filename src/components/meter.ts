@@ -20,7 +20,7 @@ export function renderInlineStackedBar(segments: readonly StackedBarSegment[]): 
 
 /**
  * Renders a utilization bar whose full length is the maximum, with a tick where the resource runs out.
- * @param later the forecast usage, which appears as a lighter bar
+ * @param later a forecast or a P90 of the usage, which appears as a lighter bar
  */
 export function renderUtilizationBar(
   {used, capacity, maximum}: Pick<ResourceHeadroomRow, "used" | "capacity" | "maximum">,
@@ -29,7 +29,11 @@ export function renderUtilizationBar(
   const toWidth = (amount: number) => `${100 * Math.min(1, amount / maximum || 0)}%`;
   return el(
     "span",
-    {class: `meter${used > capacity ? " over" : ""}`, "aria-hidden": "true", style: `--full: ${toWidth(capacity)}`},
+    {
+      class: `meter${used > capacity + 1e-6 ? " over" : ""}`,
+      "aria-hidden": "true",
+      style: `--full: ${toWidth(capacity)}`
+    },
     el("i", {class: "later", style: `width: ${toWidth(later)}`}),
     el("i", {style: `width: ${toWidth(used)}`})
   );

@@ -62,16 +62,6 @@ function unlinkSiteUntilPrinted(): void {
   }
 }
 
-/** Expands the `<details>` element with this ID while the page is printed, because a printout omits collapsed ones. */
-export function expandSectionInPrint(id: string): void {
-  const details = document.getElementById(id) as HTMLDetailsElement;
-  addEventListener("beforeprint", () => {
-    if (details.open) return;
-    details.open = true;
-    addEventListener("afterprint", () => details.removeAttribute("open"), {once: true});
-  });
-}
-
 /** Lists the sections that are pending, and the displayed elements that are stale or still loading. */
 function listUnfinishedElements(): Element[] {
   const busy = document.querySelectorAll("[aria-busy=true], observablehq-loading");

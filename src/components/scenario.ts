@@ -19,10 +19,10 @@ import {clearLoadFailure, reportLoadFailure} from "./load-failure.js";
 import {connectPage} from "./page-scenario.js";
 import {loadLocator} from "./places.js";
 import {listenForPrinting} from "./print.js";
-import {createScenarioInputBar} from "./scenario/bar.js";
-import {createChangesFromBaselineBar} from "./scenario/baseline-strip.js";
 import {createSettingsDrawer} from "./scenario/drawer.js";
 import {createFileMenu} from "./scenario/file-menu.js";
+import {createPrintedWhatIf} from "./scenario/plan-state.js";
+import {createRail} from "./scenario/rail.js";
 import {loadPlan, openLinkedPlan, reportChanges} from "./scenario/saved-plan.js";
 import {createToast} from "./scenario/toast.js";
 import {readQuery} from "./state/address.js";
@@ -38,7 +38,7 @@ import {formatPageUrl, isServedLocally, readScenarioFromUrl} from "./state/url.j
 import {onBeforeUrlChange} from "./state/url-parameters.js";
 
 /**
- * Creates the scenario input bar as an Observable input, whose value holds only the settings that the user has set.
+ * Creates the rail as an Observable input, whose value holds only the settings that the user has set.
  * Call it once per page.
  *
  * @param example the scenario to use if the URL has no plan, unless this is a team's site
@@ -51,7 +51,7 @@ export function createScenarioInput<Value = ScenarioInput>(
 ): HTMLElement & {value: Value} {
   const fallback = readSitePlan(catalog) ?? example;
   const opened = readScenarioFromUrl(catalog, fallback);
-  // The prices download while the bar is built. If that fails, the plan's cell reports the error.
+  // The prices download while the rail is built. If that fails, the plan's cell reports the error.
   fetchPriceBook(resolvePriceBookId(opened.input)).catch(() => {});
 
   const first = previewPlan(opened.input, catalog);
@@ -70,8 +70,8 @@ export function createScenarioInput<Value = ScenarioInput>(
   const root = el(
     "section",
     {class: "scenario", "aria-label": "Scenario"},
-    createScenarioInputBar(store, drawer.edit, drawer.toggle),
-    createChangesFromBaselineBar(store),
+    createRail(store, drawer),
+    createPrintedWhatIf(store),
     linkProblems,
     savedChanges
   );
@@ -88,7 +88,6 @@ export function createScenarioInput<Value = ScenarioInput>(
     const text = priced && describeLostRecord(lostRecord, value, priced);
     if (!text) return;
     linkProblems.append(el("p", "", text));
-    document.documentElement.classList.add("has-link-message");
   }
 
   /** Opens a file or the last plan. If it replaces a plan of the user's, that one can become the baseline. */
@@ -120,7 +119,6 @@ export function createScenarioInput<Value = ScenarioInput>(
       return el("p", "", `${note}. `, accept);
     });
     linkProblems.replaceChildren(...problems.map((problem) => el("p", "", `${problem}.`)), ...offers);
-    document.documentElement.classList.toggle("has-link-message", linkProblems.hasChildNodes());
   }
 
   /** Without the gazetteer, the plan still works, and the next change tries again. */
@@ -163,7 +161,6 @@ export function createScenarioInput<Value = ScenarioInput>(
   document.querySelector(".site .tools")?.append(createFileMenu(store, replacePlan));
   document.querySelector("main")?.classList.add("has-scenario");
   document.querySelector("main")?.before(listenForPrinting());
-  document.querySelector("main")?.after(drawer.element);
   document
     .querySelector("main")
     ?.append(createToast(store), createHeadingAnnouncer(), createPrintedInputs(store), createPrintedLink(store));
@@ -245,7 +242,7 @@ function createHeadingAnnouncer(): HTMLElement {
   return element;
 }
 
-/** Creates a list of the inputs that appears only in print, where the input bar is hidden. */
+/** Creates a list of the inputs that appears only in print, where the rail is hidden. */
 function createPrintedInputs(store: ScenarioStore): HTMLElement {
   const element = el("div", "printed-inputs print-only");
   addEventListener("beforeprint", () => {

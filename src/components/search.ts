@@ -4,6 +4,7 @@ import {FileAttachment} from "observablehq:stdlib";
 import {html} from "htl";
 import type {SearchEntry, SearchIndex} from "../data/search-index.js";
 import {createSearchFunction} from "../lib/common/text/search.js";
+import {createDialog, showDialog} from "./dialog.js";
 import {openFieldEditor} from "./page-scenario.js";
 import {getSiteRootUrl} from "./site-root.js";
 
@@ -11,7 +12,7 @@ const MAX_RESULTS = 8;
 
 const input = html<HTMLInputElement>`<input type="search" aria-label="Search by keyword or question" placeholder="Why is etcd full? Which instance type?" oninput=${showResults}>`;
 const list = html`<ul class="results"></ul>`;
-const dialog = html<HTMLDialogElement>`<dialog class="search-dialog" aria-label="Search">${input}${list}</dialog>`;
+const dialog = createDialog("Search", [input, list], {className: "search-dialog"});
 let search: ((query: string) => readonly SearchEntry[]) | undefined;
 
 dialog.addEventListener("click", ({target}) => target === dialog && dialog.close());
@@ -31,8 +32,8 @@ dialog.addEventListener("keydown", (event) => {
 
 /** Opens the search dialog and loads the search index. */
 export async function openSearchDialog(): Promise<void> {
-  document.getElementById("observablehq-main")?.append(dialog);
-  dialog.showModal();
+  showDialog(dialog);
+  input.focus();
   try {
     if (!search) {
       const {entries, ...vocabulary}: SearchIndex = await FileAttachment("../data/search.json").json();

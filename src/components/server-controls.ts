@@ -1,4 +1,4 @@
-// Renders the controls above the BOM that choose the on-premises hardware.
+// Renders the control that chooses the on-premises hardware.
 
 import {LOCKED_REASON} from "../lib/inputs/scenario/chosen-hardware.js";
 import type {Scenario, ScenarioInput} from "../lib/inputs/scenario/fields.js";
@@ -15,12 +15,11 @@ const readHardware = (input: ScenarioInput): keyof typeof hardwareLabels =>
   usesNewOnPremServers(input) ? (input.bareMetal ? "bare-metal" : "new") : "existing";
 
 /**
- * Renders the input that selects the on-premises hardware. The element is empty for a cloud plan.
+ * Renders the input that selects the on-premises hardware.
  */
 export function renderOnPremisesHardwareInputs(scenario: Scenario): HTMLElement {
-  const {priceBook, hosts, lockHardware} = scenario;
+  const {lockHardware} = scenario;
   const toBareMetal = switchToBareMetal(scenario);
-  if (priceBook !== "onprem") return el("div", "");
 
   const selected = readHardware(scenario);
   const hardware = createSegmentedControl("Hardware", hardwareLabels, selected, (value) => {
@@ -36,17 +35,7 @@ export function renderOnPremisesHardwareInputs(scenario: Scenario): HTMLElement 
     );
   });
 
-  return el(
-    "div",
-    "row server-controls",
-    el(
-      "span",
-      "actions",
-      el("small", "", lockHardware ? LOCKED_REASON : "Hardware"),
-      disableWhileLocked(hardware, scenario)
-    ),
-    hosts === "new" && createServerLink()
-  );
+  return el("div", "row", disableWhileLocked(hardware, scenario), lockHardware && el("small", "", LOCKED_REASON));
 }
 
 export const createServerLink = (): HTMLElement =>

@@ -1,7 +1,8 @@
 // Shows a table in a sheet at the bottom of the page, below the key figures that its edits change.
 
 import {lowerFirst} from "../lib/common/text/format.js";
-import {createButton, type ElementChild, el, setText} from "./dom.js";
+import {createCloseButton} from "./dialog.js";
+import {type ElementChild, el, setText} from "./dom.js";
 import {formatPlanLine} from "./scenario/plan-line.js";
 import {loadPricesAndComputePlan} from "./state/live-plan.js";
 import type {ScenarioStore} from "./state/store.js";
@@ -21,7 +22,7 @@ export function createSheet(
   update: () => void
 ): () => void {
   const result = el("p", {class: "result", role: "status"});
-  const closeButton = Object.assign(createButton("×", close, "quiet"), {ariaLabel: `Close the ${lowerFirst(name)}`});
+  const closeButton = createCloseButton(`Close the ${lowerFirst(name)}`, close);
   const title = el("h2", {tabindex: "-1"}, name);
   const element = el(
     "aside",
@@ -86,7 +87,7 @@ function revealKeyFigures(sheet: HTMLElement): void {
   const {top = 0, bottom = 0} =
     document.querySelector(".key-figures, #layouts .map-canvas")?.getBoundingClientRect() ?? {};
   const overlap = bottom - sheet.getBoundingClientRect().top;
-  const room = top - Math.max(0, document.querySelector(".scenario")?.getBoundingClientRect().height ?? 0);
+  const room = top - Math.max(0, document.querySelector(".site")?.getBoundingClientRect().bottom ?? 0);
   const distance = document.querySelector(".key-figures") ? overlap + 8 : Math.min(overlap, room);
   if (overlap > 0 && distance > 0) scrollBy({top: distance, behavior: "instant"});
 }

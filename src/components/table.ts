@@ -110,7 +110,6 @@ export function renderTable(
   const bodyRows = rows.map((row) => renderRow(row));
   element.createTBody().append(...bodyRows);
   if (total) element.createTFoot().append(...totals.map((row) => renderRow(row)));
-  element.style.setProperty("--columns", String(columns.length));
 
   return makeFocusableWhenScrollable(
     el(

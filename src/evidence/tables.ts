@@ -9,9 +9,11 @@ import {
   integerCellSchema,
   nonNegativeNumberCellSchema,
   nullableCellSchema,
+  optionalTemplateCellSchema,
   optionalTextCellSchema,
   parseDataTable,
   signedNumberCellSchema,
+  templateCellSchema,
   textCellSchema,
   yesNoCellSchema
 } from "../lib/inputs/catalog/read-table.js";
@@ -183,10 +185,10 @@ const regionLatencyRow = createRowSchemaWithCitation({
 const figureRow = z.strictObject({
   id: textCellSchema,
   system: textCellSchema,
-  what: textCellSchema,
+  what: templateCellSchema,
   unit: optionalTextCellSchema,
   shown: yesNoCellSchema,
-  note: optionalTextCellSchema
+  note: optionalTemplateCellSchema
 });
 
 const scaleSetupRow = createRowSchemaWithCitationAndNote({

@@ -4,15 +4,11 @@ import {extent} from "d3-array";
 import {listFacts, TOP_FACTS} from "../../lib/analyses/decision/assumptions/facts.js";
 import type {Assumption} from "../../lib/analyses/decision/assumptions/rank.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
-import {formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import type {FactId} from "../../lib/inputs/scenario/confirmed.js";
-import {formatTcoLabel} from "../../lib/model/cost/cost.js";
-import {resolveForecastInputs} from "../../lib/model/fleet/projection.js";
 import {getServerModel} from "../../lib/model/plan/hardware.js";
-import {createButton, dimElementWhenStale, el, setText} from "../dom.js";
+import {createButton, el, setText} from "../dom.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import type {ScenarioStore} from "../state/store.js";
-import {getTodayIsoDate} from "../state/today.js";
 import {ask} from "../workers/ask.js";
 import {createFactRow} from "./row.js";
 import {keepSlots} from "./slots.js";
@@ -46,10 +42,15 @@ export function createAssumptionList(panel: HTMLElement, store: ScenarioStore): 
   const keep = createButton("Keep these changes", () => store.setBaseline(store.value), "text-link screen-only");
   const showAll = createExpander("open");
   const showAnswered = createExpander("answered");
-  const mark = dimElementWhenStale(el("small", "fact-mark"), false);
-  const title = el("div", "assumes-title", el("h2", "", "This plan assumes"), hint, keep, showAll, showAnswered);
+  const title = el(
+    "div",
+    "section-head",
+    el("h2", "", "This plan assumes"),
+    hint,
+    el("span", "actions", keep, showAll, showAnswered)
+  );
   const rows = el("div", "facts");
-  panel.replaceChildren(el("div", "assumes-head", title, mark), rows);
+  panel.replaceChildren(title, rows);
 
   function render(): void {
     const {bomPlan, catalog, plan, input} = live;
@@ -70,14 +71,13 @@ export function createAssumptionList(panel: HTMLElement, store: ScenarioStore): 
     const reserved = isWhatIf || shown.length ? shown.length : Math.min(TOP_FACTS, open.length);
     panel.style.setProperty("--rows", String(reserved));
     rows.ariaBusy = !isCurrent && reserved > shown.length ? "true" : null;
-    const legend = !isWhatIf && open.length > 0 && el("span", "bar-legend", " Bars show the TCO.");
+    const legend = !isWhatIf && open.length > 0 && " The bars show how far it can move the TCO.";
     hint.replaceChildren(describeList(isWhatIf, open.length), legend || "");
     keep.hidden = !isWhatIf;
     showAll.hidden = isWhatIf || ranges.length <= TOP_FACTS;
     showAnswered.hidden = isWhatIf || !answered.length;
     setText(showAll, expanded.open ? `Show the first ${TOP_FACTS}` : `Show all ${ranges.length}`);
     setText(showAnswered, `${expanded.answered ? "Hide" : "Show"} ${answered.length} answered`);
-    mark.hidden = isWhatIf || !open.length;
     if (isCurrent) drawBars(ranges.filter(({id}) => shown.includes(id)));
   }
 
@@ -99,11 +99,6 @@ export function createAssumptionList(panel: HTMLElement, store: ScenarioStore): 
         ranges.find((range) => range.id === id),
         scale
       );
-
-    const {horizon} = resolveForecastInputs(live.bomPlan.inputs, getTodayIsoDate()).settings;
-    const amount = el("b", "", formatUsdInCurrency(tco, live.currency));
-    mark.replaceChildren(ranges.length ? el("span", "", `${formatTcoLabel(horizon)}: `, amount) : "");
-    mark.ariaBusy = null;
   }
 
   const show: AssumptionList["show"] = async (next, status) => {

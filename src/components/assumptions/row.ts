@@ -155,10 +155,7 @@ export function createFactRow(id: FactId, store: ScenarioStore): FactRow {
         : "Answered";
     const ends = low || high ? [renderEnd(low, "low"), renderEnd(high, "high")] : el("span", "fact-end high", note);
     range.classList.toggle("empty", !assumption);
-    range.replaceChildren(
-      assumption ? el("div", "fact-bar", el("i", "low"), el("i", "high")) : "",
-      el("div", "fact-ends", ends)
-    );
+    range.replaceChildren(assumption ? el("div", "fact-bar", el("i", "")) : "", el("div", "fact-ends", ends));
     range.ariaBusy = null;
     range.querySelectorAll("button")[focused]?.focus();
 

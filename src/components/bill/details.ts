@@ -25,7 +25,7 @@ const categoryNames = {
 const UNUSED = "Spare (includes N+1 and headroom)";
 
 export function renderComponentResourceUsage(plan: Plan): HTMLElement {
-  return dimElementWhenStale(el("div", "two", el("div", "", vcpuChart(plan)), el("div", "", componentTable(plan))));
+  return dimElementWhenStale(el("div", "pair", el("div", "", vcpuChart(plan)), el("div", "", componentTable(plan))));
 }
 
 function vcpuChart({platform, provisioned}: Plan): HTMLElement {

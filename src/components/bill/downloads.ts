@@ -4,15 +4,18 @@ import type {P10P50P90} from "../../lib/analyses/risk/summary.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {type BomPlan, withoutOrder} from "../../lib/model/plan/bom-plan.js";
 import {createPlanDownloadButton} from "../download.js";
-import {createDropdownMenu} from "../files.js";
+import {createDownloadMenu} from "../files.js";
+import {createWorkbookDownloadButton} from "../plan-workbook.js";
 import {readQuery} from "../state/address.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {ask} from "../workers/ask.js";
+import {createPurchaseListButton} from "./export-button.js";
 import {createQuoteDownloadButton} from "./quote-button.js";
 
 export function createBomDownloadMenu(): HTMLElement {
-  return createDropdownMenu(
-    "Other downloads",
+  return createDownloadMenu(
+    createPurchaseListButton(),
+    createWorkbookDownloadButton(),
     createQuoteDownloadButton("Request for quote (Excel): for vendors, without prices"),
     createPlanDownloadButton("Wide BOM (CSV): all columns, for scripts", "bom", "csv", async (bomPlan, catalog) => {
       const [{formatBomWithPurchases}, {money, firstOrder}] = await Promise.all([

@@ -1,13 +1,13 @@
-// Renders the BOM page's heading and lead paragraph, which state the totals of the table below them.
+// Renders the BOM page's heading and lead paragraph.
 
 import {sum} from "d3-array";
 import {formatMachineCount, sumBomLines} from "../../lib/analyses/bom/groups.js";
-import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/common/text/format.js";
 import {describeDiscount} from "../../lib/inputs/scenario/discount.js";
 import {describeProblemForLead} from "../../lib/notices/summary.js";
 import {describeWorkloadLicenses} from "../../lib/notices/workload-licenses.js";
-import {buildCurrentAndBaselineBoms, type CurrentAndBaselinePlans, needsForecastForUpfront} from "../bom-table.js";
+import {needsForecastForUpfront} from "../bom-table.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import {renderLicenseNote} from "../license-note.js";
 import {renderNextOrderHeading} from "../overview/headline.js";
@@ -43,30 +43,18 @@ function describeTotals(live: PlanRenderContext): string {
   return `${formatMachineCount(lines)}, ${formatNumber(vcpu)} vCPU, ${formatNumber(memoryGiB)} GiB RAM`;
 }
 
-export function renderBomLeadParagraph(view: CurrentAndBaselinePlans): HTMLElement {
-  const {live, forecast} = view;
+export function renderBomLeadParagraph({live, forecast}: PurchaseTableState): HTMLElement {
   const {plan, catalog, currency} = live;
-  const {upfront, monthly, amortized, objectTB} = sumBomLines(buildCurrentAndBaselineBoms(view).bom.lines);
-  const boldAmount = (amount: number) =>
-    dimUntilServerIsChosen(el("b", "", formatCurrencyAmount(amount, currency)), live);
-
   const problem = describeProblemForLead(plan, catalog);
-  const upfrontValue = needsForecastForUpfront(live)
-    ? dimElementWhenStale(boldAmount(upfront), forecast?.input === live.input)
-    : boldAmount(upfront);
   const licenses = describeWorkloadLicenses(plan, currency);
   const discount = describeDiscount(plan.scenario);
-  const hasOtherHeading = Boolean(plan.cost?.hosts.length || forecast?.value.nextOrder);
   return el(
     "span",
     "",
     problem && [el("b", "warning", problem), " "],
     renderSizedFor(live),
-    hasOtherHeading && `${describeTotals(live)}. `,
-    objectTB > 0 && `Object storage: ${formatNumber(objectTB)} TB. `,
-    ["Upfront (CapEx): ", upfrontValue, ". "],
-    ["Monthly (OpEx): ", boldAmount(monthly), discount && `, after your ${discount}`, ". "],
-    amortized !== monthly && ["Amortized monthly: ", boldAmount(amortized), ". "],
+    forecast?.value.nextOrder && "The BOM includes what you have. ",
+    discount && `Prices are after your ${discount}. `,
     licenses && `${licenses}. `,
     renderLicenseNote(plan)
   );

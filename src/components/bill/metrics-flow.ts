@@ -9,6 +9,7 @@ import type {ScenarioFieldControl} from "../inputs.js";
 import {createScenarioFieldControl} from "../inputs.js";
 import {getScenarioStore} from "../page-scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
+import {formatTierStyle} from "../swatch.js";
 
 const INPUTS = ["metricsFilter", "seriesPerCluster", "scrapeSeconds", "objectRetentionDays"] as const;
 
@@ -23,7 +24,12 @@ const tierByStage: Readonly<Record<MetricsStage["id"], BomTierId>> = {
 export function createMetricsFlow(): {element: HTMLElement; show(live: PlanRenderContext): Promise<void>} {
   const stages = el("ol", {class: "metrics-stages", "aria-label": "Metrics flow"});
   const inputs = el("div", "metrics-inputs");
-  const element = el("section", "", el("h2", "", "Centralized metrics"), el("div", "metrics-flow", stages, inputs));
+  const element = el(
+    "section",
+    "card",
+    el("div", "section-head", el("h2", "", "Centralized metrics")),
+    el("div", "metrics-flow", stages, inputs)
+  );
   element.hidden = true;
   let controls: ScenarioFieldControl[] = [];
 
@@ -47,7 +53,7 @@ export function createMetricsFlow(): {element: HTMLElement; show(live: PlanRende
 function renderStage({id, name, amount, details, cost}: MetricsStage): HTMLElement {
   return el(
     "li",
-    `tier-${tierByStage[id]}`,
+    {style: formatTierStyle(tierByStage[id])},
     el("small", "", name),
     el("b", "", amount),
     details.map((detail) => el("small", "", detail)),

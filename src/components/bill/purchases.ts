@@ -15,12 +15,7 @@ import {
 import {formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatLongDate} from "../../lib/common/text/dates.js";
 import {formatCount, formatList, formatNumber} from "../../lib/common/text/format.js";
-import {
-  FULLEST_RESOURCE_HEADING,
-  formatPurchaseCost,
-  getPurchasesTitle,
-  listDueRows
-} from "../../lib/outputs/purchases.js";
+import {formatPurchaseCost, getPurchasesTitle, listDueRows} from "../../lib/outputs/purchases.js";
 import {createCostOrQuotaOverrideInput} from "../amount-input.js";
 import {type CurrentAndBaselinePlans, needsForecastForUpfront} from "../bom-table.js";
 import {dimElementWhenStale, type ElementChild, el, type UpdatablePageSection} from "../dom.js";
@@ -38,22 +33,20 @@ export function listDisplayedPurchases({live, forecast}: PurchaseTableState): Pu
   return listPurchases(live.plan, live.catalog, isUsable ? forecast?.value.firstOrder : undefined);
 }
 
-/** @param buysServers Selects the plans that this table is for. It is empty for other plans. */
-export function createPurchaseTable(buysServers: boolean): UpdatablePageSection<PurchaseTableState> {
-  const element = el("div", "purchases");
-  if (buysServers) dimElementWhenStale(element);
+export function createPurchaseTable(): UpdatablePageSection<PurchaseTableState> {
+  const element = dimElementWhenStale(el("div", "purchases"));
   let shownInput: PlanRenderContext["input"] | undefined;
 
   function show(state: PurchaseTableState): void {
     const {live} = state;
-    const purchases = Boolean(live.plan.cost?.hosts.length) === buysServers ? listDisplayedPurchases(state) : [];
+    const purchases = listDisplayedPurchases(state);
     const next = purchases.length ? renderPurchases(purchases, state) : el("div", "");
     // A forecast can arrive while the user types a price, so only a new scenario replaces the inputs.
     const focused = element.contains(document.activeElement) && document.activeElement?.ariaLabel;
     if (live.input === shownInput) patchPurchases(element, next);
     else element.replaceChildren(next);
     if (focused) element.querySelector<HTMLElement>(`[aria-label="${CSS.escape(focused)}"]`)?.focus();
-    if (buysServers) element.ariaBusy = purchases.length && state.forecast?.input !== live.input ? "true" : null;
+    element.ariaBusy = live.plan.cost?.hosts.length && state.forecast?.input !== live.input ? "true" : null;
     shownInput = live.input;
   }
 
@@ -93,16 +86,13 @@ function renderPurchases(purchases: readonly Purchase[], state: PurchaseTableSta
         "",
         isServer ? renderServerInputs(purchase, live) : formatPurchaseQuantity(purchase),
         notes.length > 0 && el("small", "", notes.join(". ")),
-        // The three quantities take the space of this column.
-        hasOwned && formatFullestResource(purchase) && el("small", "", fullest, " with one server down")
+        fullest && formatFullestResource(purchase) && el("small", "fullest", fullest, " with one server down")
       ),
-      ...(hasOwned
-        ? {
-            Have: purchase.owned,
-            Needed: purchase.required,
-            Order: el("b", "number", formatNumber(purchase.quantity))
-          }
-        : {[FULLEST_RESOURCE_HEADING]: fullest || ""}),
+      ...(hasOwned && {
+        Have: purchase.owned,
+        Needed: purchase.required,
+        Order: el("b", "number", formatNumber(purchase.quantity))
+      }),
       "Unit price": el("span", "number", renderUnitPrice(purchase, live)),
       Cost: el("span", isPriced ? "number" : "number unpriced", formatPurchaseCost(purchase, live.currency))
     };
@@ -123,7 +113,7 @@ function renderPurchases(purchases: readonly Purchase[], state: PurchaseTableSta
     ...dueRows.map((_, index) => `buy-due-${index}`)
   ];
   const table = renderTable(title, [...rows, ...dueRows], {ids, hideCaption: true, initialRows: ids.length});
-  if (!purchases.some(isHardwarePurchase)) return el("div", "", el("h2", "", title), table);
+  if (!purchases.some(isHardwarePurchase)) return el("div", "", table);
 
   const footnote = el("p", "footnote", describeDeadline(state), describeNetworkEquipment(purchases));
   return el("div", "", table, footnote);

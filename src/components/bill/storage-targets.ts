@@ -16,7 +16,7 @@ import {renderSizedFor} from "../sized-for.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
-/** Renders the heading, such as "etcd needs 1,200 IOPS with a p99 fsync of 10 ms or less". */
+/** Renders the heading, such as "etcd needs 1,200 IOPS and a p99 fsync within 10 ms". */
 export function formatStorageHeading({plan}: PlanRenderContext): string {
   const {targets, scenario, bill} = plan;
   if (scenario.managedControlPlane) return "The cloud provider manages etcd and its disks";
@@ -24,7 +24,7 @@ export function formatStorageHeading({plan}: PlanRenderContext): string {
   const iops =
     max(bill, (line) => (line.hostsEtcd ? line.iops : undefined)) ?? findNumericPerformanceTarget(targets, "iops");
   const ms = findNumericPerformanceTarget(targets, "fsync-p99");
-  return `etcd needs ${formatNumber(iops ?? 0)} IOPS with a p99 fsync of ${formatNumber(ms ?? 0)} ms or less`;
+  return `etcd needs ${formatNumber(iops ?? 0)} IOPS and a p99 fsync within ${formatNumber(ms ?? 0)} ms`;
 }
 
 /** Renders etcd's other disk targets, after the reason why the plan is infeasible if it is. */

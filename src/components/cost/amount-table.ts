@@ -8,8 +8,8 @@ import {collapseWithShowAllButton, makeFocusableWhenScrollable} from "../table.j
 export interface MoneyTableRow {
   readonly label: ElementChild;
   readonly cells: readonly ElementChild[];
-  /** The row's style: "total" is bold, "memo" (an informational row) is muted, and "selected" is shaded. */
-  readonly kind?: "total" | "memo" | "selected" | undefined;
+  /** The row's style: "total" is bold, "quiet" (an informational row) is muted, and "selected" is shaded. */
+  readonly kind?: "total" | "quiet" | "selected" | undefined;
 }
 
 const INITIAL_ROW_COUNT = 10;

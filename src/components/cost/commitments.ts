@@ -77,7 +77,7 @@ export function renderCommitmentComparisonSection(
   ]);
   return el(
     "div",
-    "",
+    "card",
     el(
       "div",
       "section-head",

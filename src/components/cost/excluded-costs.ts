@@ -75,7 +75,7 @@ export function createExcludedCostsForm({input, plan, catalog, currency}: PlanRe
 
   return el(
     "div",
-    "two",
+    "pair",
     el(
       "div",
       "",

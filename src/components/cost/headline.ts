@@ -15,7 +15,7 @@ import {renderSizedFor} from "../sized-for.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import type {CostPagePlansAndForecasts} from "./view.js";
 
-/** Renders the heading, such as "The management plane's 3-year TCO is $72,559 on AWS". */
+/** Renders the heading, such as "The 3-year TCO is $72,559 on AWS". */
 export function renderCostPageHeading({live, forecast}: CostPagePlansAndForecasts): HTMLElement | string {
   const {cost, scenario} = live.plan;
   const isOnPremises = getHostingPriceBookId(scenario) === "onprem";
@@ -29,7 +29,7 @@ export function renderCostPageHeading({live, forecast}: CostPagePlansAndForecast
   const amount = money
     ? `${formatTcoLabel(money.months)} is ${formatUsdInCurrency(money.tco, live.currency)}`
     : "TCO is …";
-  const text = `The management plane's ${amount} ${hosting}${discount && `, after your ${discount}`}`;
+  const text = `The ${amount} ${hosting}${discount && `, after your ${discount}`}`;
   return dimElementWhenStale(el("span", "", text), forecast?.input === live.input);
 }
 
@@ -55,7 +55,7 @@ function describeScope({plan, catalog: {prices}, currency}: PlanRenderContext): 
   if (plan.bill.some(({role}) => role === "hosted-control-planes"))
     return "Hosted control planes are included, but the machines of the workload clusters are out of scope.";
 
-  const scope = "Workload clusters are out of scope";
+  const scope = "It covers the management plane. Workload clusters are out of scope";
   const fees = prices && estimateWorkloadControlPlaneFees(plan.scenario, prices);
   if (fees) {
     const amount = `${formatUsdInCurrency(fees.monthly, currency)}/month for ${formatCount(fees.clusters, "clusters")}`;

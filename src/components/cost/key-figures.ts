@@ -7,14 +7,14 @@ import {describeTcoParts} from "../../lib/analyses/growth/tco-caption.js";
 import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatCount, formatList, upperFirst} from "../../lib/common/text/format.js";
 import {getHostingPriceBookId} from "../../lib/inputs/scenario/region-providers.js";
-import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatTcoLabel, getHostingTermMonths, sumOneTimeCosts} from "../../lib/model/cost/cost.js";
 import {getPurchasedServerCount} from "../../lib/model/plan/hardware.js";
 import {describeMonthlyCharges} from "../../lib/notices/headline.js";
 import {describeHosts, P90_NOTE} from "../../lib/notices/key-figures.js";
 import {awaitsUpfront, needsForecastForUpfront} from "../bom-table.js";
 import {renderMoneyDeltaFromBaseline} from "../delta.js";
-import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
+import {dimElementWhenStale, el} from "../dom.js";
+import {renderKeyFigure} from "../key-figure.js";
 import {renderLicenseNote} from "../license-note.js";
 import {type BackgroundCalculationResult, dimUntilServerIsChosen, type PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber} from "../table.js";
@@ -37,8 +37,8 @@ export function renderCostKeyFigures(view: CostPagePlansAndForecasts): HTMLEleme
   // No single plan explains an upfront payment that includes servers for growth.
   const added = bom.adjustment;
   const upfront = awaitsUpfront(live, forecast)
-    ? keyFigure("Upfront (CapEx)", "…", "")
-    : keyFigure(
+    ? renderKeyFigure("Upfront (CapEx)", "…", "")
+    : renderKeyFigure(
         "Upfront (CapEx)",
         amount("upfront", added ? undefined : "cost.upfront.plan"),
         added?.paid?.remainder ?? describeUpfront(live, added?.name)
@@ -49,12 +49,12 @@ export function renderCostKeyFigures(view: CostPagePlansAndForecasts): HTMLEleme
     "key-figures cost-figures",
     dimUntilServerIsChosen(needsForecastForUpfront(live) ? dimElementWhenStale(upfront, isCurrent) : upfront, live),
     dimUntilServerIsChosen(
-      keyFigure("Monthly (OpEx)", amount("monthly", "cost.eachMonth.plan"), describeMonthlyCharges(live.plan)),
+      renderKeyFigure("Monthly (OpEx)", amount("monthly", "cost.eachMonth.plan"), describeMonthlyCharges(live.plan)),
       live
     ),
     total.amortized !== total.monthly &&
       dimUntilServerIsChosen(
-        keyFigure(
+        renderKeyFigure(
           "Amortized monthly",
           amount("amortized", "cost.month.plan"),
           describeAmortized(live, total.amortized - total.monthly)
@@ -63,11 +63,6 @@ export function renderCostKeyFigures(view: CostPagePlansAndForecasts): HTMLEleme
       ),
     dimElementWhenStale(tcoFigure(view), isCurrent)
   );
-}
-
-function keyFigure(name: string, value: ElementChild, ...notes: ElementChild[]): HTMLElement {
-  const details = notes.map((note) => note && el("small", "", note));
-  return el("div", "", el("dt", "", name), el("dd", "", el("b", "", value), details));
 }
 
 function describeUpfront({plan: {cost, provisioned, scenario}}: PlanRenderContext, added: string | undefined): string {
@@ -96,7 +91,7 @@ function describeAmortized(
 function tcoFigure({live, baseline, forecast, baselineForecast}: CostPagePlansAndForecasts): HTMLElement {
   const {currency} = live;
   const money = forecast?.value?.money;
-  if (!money) return keyFigure("TCO", "…");
+  if (!money) return renderKeyFigure("TCO", "…");
 
   const hasBaseline = baselineForecast?.input === baseline.input && baseline.input !== live.input;
   const before = hasBaseline && baselineForecast.value?.money;
@@ -106,14 +101,13 @@ function tcoFigure({live, baseline, forecast, baselineForecast}: CostPagePlansAn
     renderMoneyDeltaFromBaseline(money.tco * currency.rate, before.tco * currency.rate, currency);
   const value = renderExplainableNumber(money.tco, "summary.tcoUsd", (usd) => formatUsdInCurrency(usd, currency));
 
-  const until = formatForecastDate(money.until);
-  const growth = money.toClusters && `Assumes ${formatCount(money.toClusters, "clusters")} by ${until}`;
-  return keyFigure(
+  const growth = money.toClusters ? `To ${formatCount(money.toClusters, "clusters")}` : "No growth";
+  const licenses = renderLicenseNote(live.plan, "no");
+  return renderKeyFigure(
     formatTcoLabel(money.months),
     [value, change],
-    describeTcoParts(money, currency),
-    growth || `Through ${until}, with no growth`,
-    renderLicenseNote(live.plan)
+    [growth, licenses && [", ", licenses]],
+    describeTcoParts(money, currency)
   );
 }
 
@@ -122,6 +116,6 @@ export function renderP90Budget(
   budget: BackgroundCalculationResult<number | undefined> | undefined
 ): HTMLElement {
   const usd = budget?.value;
-  const figure = keyFigure("P90 budget", usd === undefined ? "…" : formatUsdInCurrency(usd, currency), P90_NOTE);
+  const figure = renderKeyFigure("P90 budget", usd === undefined ? "…" : formatUsdInCurrency(usd, currency), P90_NOTE);
   return el("dl", "key-figures p90-budget", dimElementWhenStale(figure, budget?.input === input));
 }

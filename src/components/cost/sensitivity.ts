@@ -62,7 +62,7 @@ export function renderCostSensitivitySection(
   }));
   const parameters = el(
     "div",
-    "two",
+    "pair",
     el("div", "", renderChart(title, plotOptions, bars.map(describeCost).join(" "))),
     el(
       "div",

@@ -42,8 +42,8 @@ export function renderCostByYearSection(result: BackgroundCalculationResult<NetA
     const tcoAtListPrices = roundAnnualCosts(list, currency).tco;
     const discount = `Cloud discount (${formatNumber(plan.scenario.discountPercent)}%), included in the total`;
     totals.push(
-      {...tcoAtListPrices, name: "Total at list prices", kind: "memo"},
-      {...subtractYearlyCosts(costs.tco, tcoAtListPrices), name: discount, kind: "memo"}
+      {...tcoAtListPrices, name: "Total at list prices", kind: "quiet"},
+      {...subtractYearlyCosts(costs.tco, tcoAtListPrices), name: discount, kind: "quiet"}
     );
   }
 
@@ -56,7 +56,7 @@ export function renderCostByYearSection(result: BackgroundCalculationResult<NetA
   const fleet: MoneyTableRow = {
     label: "Workload clusters at end of period",
     cells: [...net.years.map(({clusters}) => formatNumber(clusters)), ""],
-    kind: "memo"
+    kind: "quiet"
   };
   const csvRows = [...componentRows, ...totals].map(({name, years, total}) => [name, ...years, total]);
 

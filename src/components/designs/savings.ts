@@ -88,5 +88,5 @@ export function renderWaysToSave({value, currency, input, plan}: BackgroundCalcu
       el("span", "met", formatSaving(saving))
     )
   );
-  return el("div", "", el("ul", "ways-to-save", items), combined);
+  return el("div", "", el("ul", "rows ways-to-save", items), combined);
 }

@@ -1,30 +1,11 @@
-// Creates the Health check page's controls: the scenario bar, the sample toggle and the script download buttons.
+// Creates the Health check page's controls: the sample toggle and the script download buttons.
 
-import type {Catalog} from "../../lib/inputs/catalog/tables.js";
-import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import type {ParsedHealthCheckFiles} from "../../operations/detected-scenario.js";
 import {buildPromqlScript} from "../../operations/health-check/prometheus.js";
 import type {HealthCheckDefinitions} from "../../operations/health-check/tables.js";
 import {createButton, el} from "../dom.js";
 import {createDownloadButton} from "../download.js";
-import {createScenarioInput} from "../scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
-import type {CompletedHealthCheck} from "./health-check.js";
-
-/**
- * Creates the Health check page's bar of fleet inputs. It starts hidden and with no settings, because the values come
- * from a cluster snapshot that the user has yet to load.
- */
-export function createInitiallyHiddenScenarioBar(
-  catalog: Catalog
-): ReturnType<typeof createScenarioInput<ScenarioInput>> {
-  return Object.assign(createScenarioInput(catalog, {}), {hidden: true});
-}
-
-/** Shows the fleet inputs after a health check of the user's files. Hides them before that, and for sample data. */
-export function updateScenarioBarVisibility(scenarioBar: HTMLElement, check: CompletedHealthCheck | undefined): void {
-  scenarioBar.hidden = !check || check.isSample;
-}
 
 /**
  * Creates a button that shows or hides a demo health check of synthetic data. Its `value` is true while the demo is

@@ -25,15 +25,13 @@ export async function renderMeasurementTables(check: CompletedHealthCheck): Prom
 async function utilizationChart({results, review, plan, catalog}: CompletedHealthCheck): Promise<ElementChild> {
   if (review || !results.measured?.limits.length) return undefined;
   const {renderLimitUtilizationChart: limitsChart} = await import("../limits.js");
-  const limits = results.measured.limits.map((limit) =>
-    limit.id === "etcd-db" ? {...limit, label: `${limit.label} vs. ${limit.by}`} : limit
-  );
-  return limitsChart(
-    "Measured limit utilization (%)",
-    limits,
-    getNearLimitUtilizationThreshold(plan.scenario, catalog),
-    "action needed"
-  );
+  const usableShare = getNearLimitUtilizationThreshold(plan.scenario, catalog);
+  const limits = results.measured.limits.map((limit) => ({
+    ...limit,
+    usableShare,
+    label: limit.id === "etcd-db" ? `${limit.label} vs. ${limit.by}` : limit.label
+  }));
+  return limitsChart("Measured limit utilization (%)", limits);
 }
 
 function loadTable(figures: readonly MeasuredVsPlannedMetric[], isCalibrated: boolean): HTMLElement {

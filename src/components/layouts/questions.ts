@@ -20,7 +20,7 @@ export function renderLayoutQuestionnaire(result: BackgroundCalculationResult<La
   const list = (questions: readonly Question[]) =>
     el(
       "ol",
-      "questions",
+      "rows questions",
       questions.map((question) => questionItem(question, input, currency))
     );
 

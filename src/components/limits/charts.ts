@@ -7,7 +7,6 @@ import type {LoadRanges} from "../../lib/analyses/risk/load-ranges.js";
 import {formatCount, formatNumber, formatPercent} from "../../lib/common/text/format.js";
 import {scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import {formatForecastDate, formatShortMonth} from "../../lib/model/base/forecast-dates.js";
-import {getNearLimitUtilizationThreshold} from "../../lib/model/base/limits.js";
 import {scaleScenarioToClusterCount} from "../../lib/model/placement/fleet-scaling.js";
 import {planBom} from "../../lib/model/plan/bom-plan.js";
 import {renderChart} from "../chart.js";
@@ -27,16 +26,15 @@ interface UtilizationPoint {
 }
 
 export function renderCurrentUtilizationChart(
-  {plan: {limits, scenario}, catalog, input}: PlanRenderContext,
+  {plan: {limits, scenario}, input}: PlanRenderContext,
   ranges?: BackgroundCalculationResult<LoadRanges>
 ): HTMLElement {
-  const threshold = getNearLimitUtilizationThreshold(scenario, catalog);
-  const title = `Utilization at ${formatCount(scenario.clusters, "clusters")}, with the P10 to P90 range (%)`;
+  const title = `Utilization at ${formatCount(scenario.clusters, "clusters")}, with P10 to P90 (%)`;
   return renderLimitUtilizationChart(
     title,
-    limits.slice(0, MAX_BARS).map((limit) => ({...limit, range: ranges?.value.limits[limit.id]})),
-    threshold,
-    scenario.headroomPercent ? "Usable" : "Near limit",
+    limits
+      .slice(0, MAX_BARS)
+      .map((limit) => ({...limit, usableShare: limit.usable / limit.capacity, range: ranges?.value.limits[limit.id]})),
     ranges?.input === input
   );
 }
@@ -59,7 +57,7 @@ export function renderForecastUtilizationChart(
 
   const end = formatForecastDate(months.at(-1)?.date ?? "");
   const description = `In ${end}: ${closest.map(({label, last}) => `${label}, ${formatPercent(last)}`).join("; ")}.`;
-  return lineChart("Forecast utilization, with planned expansions (%)", description, result, {
+  return lineChart("Forecast, with planned expansions (%)", description, {
     points,
     x: {type: "utc", tickFormat: (date: Date) => formatShortMonth(date.toISOString())},
     markers: additions.map(({date}) => new Date(date)),
@@ -91,7 +89,7 @@ export function renderUtilizationByFleetSizeChart(live: PlanRenderContext): HTML
     .slice(-closest.length)
     .map(({limit, utilization = 0}) => `${limit}, ${formatPercent(utilization)}`);
   const description = `At ${formatNumber(largest)} clusters: ${ends.join("; ")}.`;
-  return lineChart("Utilization by number of workload clusters (%)", description, live, {
+  return lineChart("Utilization by number of workload clusters (%)", description, {
     points,
     x: {},
     markers: [scenario.clusters],
@@ -107,21 +105,10 @@ interface LineChartData {
   readonly markerName: string;
 }
 
-function lineChart(
-  title: string,
-  description: string,
-  {plan, catalog}: PlanRenderContext,
-  lines: LineChartData
-): HTMLElement {
+function lineChart(title: string, description: string, lines: LineChartData): HTMLElement {
   const {points, x, markers, markerName} = lines;
   const names = [...new Set(points.map(({limit}) => limit))];
-  const thresholds = [
-    {
-      at: getNearLimitUtilizationThreshold(plan.scenario, catalog),
-      name: plan.scenario.headroomPercent ? "Usable" : "Near limit"
-    },
-    {at: 1, name: "Limit"}
-  ];
+  const thresholds = [{at: 1, name: "Limit"}];
 
   const plotOptions = (width: number): Plot.PlotOptions => ({
     width,

@@ -1,50 +1,64 @@
 // Renders the Limits page's heading and lead paragraph.
 
-import {formatCount, formatPercent, formatToAboutThreeDigits, lowerFirst} from "../../lib/common/text/format.js";
-import {toSentenceCase} from "../../lib/common/text/sentence-case.js";
+import type {ResourceHeadroomRow} from "../../lib/analyses/growth/capacity-table.js";
+import type {LimitUtilizationForecast} from "../../lib/analyses/growth/limits-forecast.js";
+import {formatCount, formatPercent, lowerFirst} from "../../lib/common/text/format.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
-import {
-  type EvaluatedCapacityLimit,
-  formatLimitUsage,
-  summarizeMostUtilizedLimit
-} from "../../lib/model/base/limits.js";
+import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
+import {summarizeMostUtilizedLimit} from "../../lib/model/base/limits.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import {buildQuotaTableRows} from "../../lib/notices/open-quotas.js";
 import {listNotices} from "../../lib/notices/plan-notices.js";
-import {el} from "../dom.js";
+import {dimElementWhenStale, el} from "../dom.js";
 import {formatLimitChartLabel} from "../limits.js";
-import {renderSizedFor} from "../sized-for.js";
-import type {PlanRenderContext} from "../state/live-plan.js";
+import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
 
-/** Formats the Limits page's heading, such as "Closest limit: VMs per Prism Central, 60% used". */
-export function formatLimitsPageHeading({plan, catalog}: PlanRenderContext): string {
+type Forecast = BackgroundCalculationResult<LimitUtilizationForecast> | undefined;
+
+/** Renders what runs out first and when, such as "Worker CPU runs out first, in March 2028". */
+export function renderLimitsHeading(
+  {plan, catalog, input}: PlanRenderContext,
+  forecast: Forecast
+): HTMLElement | string {
   const {nearest} = summarizeMostUtilizedLimit(plan.limits, catalog);
-  if (!nearest) return "No limits apply";
-  const subject = nearest.status === "over" ? "Limit exceeded" : "Closest limit";
-  return `${subject}: ${lowerFirst(formatLimitChartLabel(nearest))}, ${formatPercent(nearest.utilisation)} used`;
+  if (nearest?.status === "over")
+    return `Limit exceeded: ${lowerFirst(formatLimitChartLabel(nearest))}, ${formatPercent(nearest.utilisation)} used`;
+  if (!forecast) return el("span", {"aria-busy": "true"}, "Calculating…");
+
+  const first = forecast.value.resources.find(({clusters}) => clusters !== null);
+  const text = first
+    ? `First limit: ${lowerFirst(first.name)}, ${describeDate(first, forecast.value)}`
+    : "No limit is in reach";
+  return dimElementWhenStale(el("span", "", text), forecast.input === input);
 }
 
-export function renderLimitsLeadParagraph(live: PlanRenderContext): HTMLElement {
-  const {plan, catalog} = live;
-  const {nearest} = summarizeMostUtilizedLimit(plan.limits, catalog);
-  const flags = listNotices(plan).find(({code}) => code === "flags-needed")?.message;
-  const text = [
-    nearest && `${toSentenceCase(formatLimitUsage(nearest))}.`,
-    nearest && describeHeadroom(nearest, plan),
-    flags
+function describeDate({used, capacity, runsOut}: ResourceHeadroomRow, {months}: LimitUtilizationForecast): string {
+  if (used > capacity) return "reached today";
+  return runsOut ? `in ${formatForecastDate(runsOut)}` : `after ${formatForecastDate(months.at(-1)?.date ?? "")}`;
+}
+
+/** Says at which fleet size that happens. If it is hardware, which can be added, the first scaling limit follows. */
+export function renderLimitsLeadParagraph({plan, catalog, input}: PlanRenderContext, forecast: Forecast): HTMLElement {
+  const [first, ...later] = forecast?.value.resources.filter(({clusters}) => clusters !== null) ?? [];
+  const isScalingLimit = ({id}: ResourceHeadroomRow) => plan.limits.some((limit) => limit.id === id);
+  const limit = first && !isScalingLimit(first) && later.find(isScalingLimit);
+  const sentences = forecast && [
+    first && `That is at ${formatCount(first.clusters ?? 0, "clusters")}, if you add nothing to the BOM. `,
+    limit &&
+      `The first limit that needs more than hardware is ${lowerFirst(limit.name)}, at ${formatCount(limit.clusters ?? 0, "clusters")} ${describeDate(limit, forecast.value)}. `
   ];
-  return el("span", "", renderSizedFor(live), text.filter(Boolean).join(" "), " ", quotaWarning(plan, catalog));
+  return el(
+    "span",
+    "",
+    dimElementWhenStale(el("span", "", sentences), forecast?.input === input),
+    quotaWarning(plan, catalog)
+  );
 }
 
-function describeHeadroom({usable, capacity, unit, status, label}: EvaluatedCapacityLimit, {scenario}: Plan): string {
-  if (usable >= capacity || status === "over") return "";
-  const headroom = `With ${formatPercent(scenario.headroomPercent / 100)} headroom, the usable limit is ${formatToAboutThreeDigits(usable)} ${unit}`;
-  const isAutomatic =
-    scenario.managementClusters === "auto" && scenario.layout === "auto" && scenario.basis !== "guide";
-  const addition = label.includes("Prism Central")
-    ? "a management cluster with its own Prism Central"
-    : "a management cluster";
-  return isAutomatic ? `${headroom}. Above that, the plan adds ${addition}.` : `${headroom}.`;
+/** Renders the controller flags that the plan relies on, or "" if the defaults are enough. */
+export function renderFlagsNote({plan}: PlanRenderContext): HTMLElement | string {
+  const flags = listNotices(plan).find(({code}) => code === "flags-needed");
+  return flags ? el("p", "flags-note", flags.message) : "";
 }
 
 function quotaWarning(plan: Plan, catalog: Catalog): HTMLElement | undefined {

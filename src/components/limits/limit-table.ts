@@ -5,9 +5,11 @@ import {formatCount, formatPercent, formatToAboutThreeDigits, upperFirst} from "
 import {capacityLimitSeverityLabels} from "../../lib/inputs/catalog/vocabulary.js";
 import {formatShortMonth} from "../../lib/model/base/forecast-dates.js";
 import type {EvaluatedCapacityLimit} from "../../lib/model/base/limits.js";
+import {formatSizedFleet} from "../../lib/notices/summary.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {formatLimitChartLabel} from "../limits.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
+import {getTodayIsoDate} from "../state/today.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
 const INITIAL_ROW_COUNT = 7;
@@ -22,7 +24,11 @@ export function renderLimitUtilizationTable(
     ...(forecast && forecastCells(limit, forecast.value, forecast.input === live.input))
   }));
   const ids = limits.map(({id}) => id);
-  const element = renderTable("Limits of the largest management cluster", rows, {initialRows: INITIAL_ROW_COUNT, ids});
+  const element = renderTable(
+    `Limits of the largest management cluster, with ${formatSizedFleet(live.bomPlan, getTodayIsoDate())}`,
+    rows,
+    {initialRows: INITIAL_ROW_COUNT, ids}
+  );
   element.classList.add("limit-table");
   return el(
     "div",
@@ -40,16 +46,20 @@ function todayCells(limit: EvaluatedCapacityLimit): Record<string, HTMLElement |
   return {
     Resource: el("span", "", formatLimitChartLabel(limit), el("small", "", source)),
     Utilization: renderExplainableNumber(utilisation, getPath("utilisation"), formatPercent),
-    "Utilization with default controller flags": renderExplainableNumber(
+    "With default flags": renderExplainableNumber(
       hasOtherDefault ? withoutFlags.utilisation : undefined,
       getPath("withoutFlags.utilisation"),
       formatPercent
     ),
     Used: renderExplainableNumber(demand, getPath("demand"), formatToAboutThreeDigits),
     "Usable limit": renderExplainableNumber(usable, getPath("usable"), formatToAboutThreeDigits),
-    Limit: renderExplainableNumber(capacity, getPath("capacity"), formatToAboutThreeDigits),
-    Unit: unit,
-    "Management clusters required by this limit": renderExplainableNumber(needs, getPath("needs"))
+    Limit: el(
+      "span",
+      "numeric",
+      renderExplainableNumber(capacity, getPath("capacity"), formatToAboutThreeDigits),
+      el("small", "", unit)
+    ),
+    "Mgmt. clusters needed": renderExplainableNumber(needs, getPath("needs"))
   };
 }
 

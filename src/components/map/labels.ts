@@ -24,8 +24,8 @@ export interface Label extends Text, Box {
   readonly name: string;
 }
 
-export const FONT_PX = 12;
-const LINE_PX = 13;
+export const FONT_PX = 13;
+const LINE_PX = 14;
 const WIDTH_PER_ROUND_TRIP_PX = 44;
 const AREA_PER_LABEL_PX = 5_000;
 const DIRECTIONS: readonly Point[] = [

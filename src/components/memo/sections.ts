@@ -1,6 +1,5 @@
 // Renders the memo sections that describe the selected option: its excluded costs, open facts and risks, and the appendix.
 
-import {buildArchitectureDiagram} from "../../lib/analyses/bom/architecture.js";
 import {getMachineNoun} from "../../lib/analyses/bom/groups.js";
 import {describePrerequisites} from "../../lib/analyses/bom/prerequisites.js";
 import {describeAssumption, movesTco} from "../../lib/analyses/decision/assumptions/describe.js";
@@ -10,13 +9,11 @@ import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {splitSentences} from "../../lib/common/text/format.js";
 import {toSentenceCase} from "../../lib/common/text/sentence-case.js";
 import {describeServersToOrder} from "../../lib/notices/headline.js";
-import {renderArchitectureSvg} from "../../lib/outputs/architecture-svg.js";
 import {renderAssumptionList} from "../assumptions.js";
 import {renderBomTable} from "../bom-table.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {isCurrentScenario} from "../page-scenario.js";
 import {type BackgroundCalculationResult, buildBomInCurrency, type PlanRenderContext} from "../state/live-plan.js";
-import {makeFocusableWhenScrollable} from "../table.js";
 import type {DecisionMemoState} from "./follow-memo.js";
 
 /** @param licenseRisk the result of `describeLicenseRisk()`, which arrives after the rest of the memo */
@@ -57,15 +54,6 @@ export function renderMemoRisks(state: DecisionMemoState): HTMLElement {
     );
   });
   return dimWhileStale(state, items.length ? el("ol", "", items) : el("p", "", "Headroom found none."));
-}
-
-export function renderMemoArchitectureDiagram(live: PlanRenderContext): HTMLElement {
-  const architecture = buildArchitectureDiagram(live.bomPlan, buildBomInCurrency(live, live.currency, undefined));
-  const markup = renderArchitectureSvg(architecture, live.bomPlan, {hasTitle: false});
-  const svg = new DOMParser().parseFromString(markup, "image/svg+xml").documentElement;
-  return makeFocusableWhenScrollable(
-    el("div", {class: "memo-diagram", role: "region", "aria-label": "Architecture diagram"}, svg)
-  );
 }
 
 export const describeDiagramSquare = (live: PlanRenderContext): string =>

@@ -8,6 +8,7 @@ import {withdrawApproval} from "../../lib/inputs/scenario/withdraw-approval.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {createQuoteDownloadButton} from "../bill/quote-button.js";
 import {createButton, el} from "../dom.js";
+import {createDownloadMenu} from "../files.js";
 import {changeScenario} from "../page-scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import {renderTable} from "../table.js";
@@ -21,8 +22,8 @@ export function renderOrdersActions(result: OrdersResult | undefined): HTMLEleme
     "span",
     "actions",
     canApprove && createApproveButton(result.input),
-    createQuoteDownloadButton("Request for quote (Excel)"),
-    createOrdersExportButton()
+    createOrdersExportButton(),
+    createDownloadMenu(createQuoteDownloadButton("Request for quote (Excel)"))
   );
 }
 
@@ -60,7 +61,7 @@ export function renderApprovedOrder({plan: {scenario}, currency}: PlanRenderCont
     : "The plan needed no order.";
   return el(
     "div",
-    "",
+    "card",
     el("div", "section-head", el("h2", "", title), el("span", "actions", actions)),
     el("p", "footnote", tco || "", note),
     renderTable("Approved order", rows, {...total, initialRows: 6, hideCaption: true})

@@ -28,6 +28,7 @@ import {createButton, type ElementChild, el} from "../dom.js";
 import {renderLicenseNote} from "../license-note.js";
 import {openFieldEditor} from "../page-scenario.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
+import {renderSwatch} from "../swatch.js";
 import {makeFocusableWhenScrollable} from "../table.js";
 
 const TITLE = "Hardware by purchase period";
@@ -133,7 +134,7 @@ function renderTiers(nodes: readonly OrderRow[], table: OrderTable, redraw: () =
   const byTier = group(nodes, (row) => getBomTierContainingRole(getRole(row)));
 
   return sort(byTier, ([tier]) => bomTiers.indexOf(tier)).map(([{id, name: label}, members]) => {
-    const swatch = () => el("i", `swatch tier-${id}`);
+    const swatch = () => renderSwatch(id);
     const roles = groups(members, getRole);
     const renderPools = (className: string) =>
       roles.flatMap(([role, sizes]) =>

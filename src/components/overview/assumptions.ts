@@ -20,7 +20,7 @@ interface AssumptionsState {
 }
 
 export function createAssumptionsSection(): UpdatablePageSection<AssumptionsState> {
-  const element = el("div", {class: "assumes", hidden: ""});
+  const element = el("div", {class: "card assumes", hidden: ""});
   let list: AssumptionList | undefined;
   let latest: AssumptionsState | undefined;
 

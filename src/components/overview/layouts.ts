@@ -1,23 +1,37 @@
-// Holds the Overview's layout table. The page loads this module when the table comes into view.
+// Renders the Overview's line that leads to Layouts, with a saving that gives nothing up.
 
-import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
-import {createReplacedSection} from "../dom.js";
-import {type OptionsResult, renderLayoutTable, reserveRows} from "../layouts/table.js";
-import type {PlanRenderContext} from "../state/live-plan.js";
+import type {Offer} from "../../lib/analyses/designs/offers/offer.js";
+import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
+import {describeClusterCountReason} from "../../lib/notices/summary.js";
+import {createApplyButton} from "../designs/apply-button.js";
+import {dimElementWhenStale, el} from "../dom.js";
+import type {OptionsResult} from "../layouts/table.js";
+import {isCurrentScenario} from "../page-scenario.js";
+import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
 import {ask} from "../workers/ask.js";
 
-interface LayoutsState {
-  readonly live: PlanRenderContext;
-  readonly options: OptionsResult;
+/** Says why the plan has its number of management clusters. */
+export function renderLayoutReason({bomPlan, catalog, input}: PlanRenderContext): HTMLElement {
+  return dimElementWhenStale(el("span", "", describeClusterCountReason(bomPlan, catalog)), isCurrentScenario(input));
 }
 
-export const section = createReplacedSection(({live, options}: LayoutsState) => {
-  if (options?.input === live.input && options.value.advice) prepareLayoutsPage(live.input);
-  return reserveRows(renderLayoutTable(live, options, {isCompact: live.plan.scenario.regions.length > 1}), live);
-});
+/** Renders the saving with a button that applies it, or returns "" if there is none or another design is recommended. */
+export function renderBestSaving(
+  saving: BackgroundCalculationResult<Offer | null> | undefined,
+  options: OptionsResult
+): HTMLElement | string {
+  if (!saving?.value || !options?.value.advice || options.value.rows.some((row) => row.isBest && !row.isCurrent))
+    return "";
+
+  const {label, changes, note} = saving.value;
+  const button = createApplyButton(label, label, changes, saving.input, "text-link");
+  const element = el("p", "design-offer screen-only", button, ` ${convertDollarAmountsInText(note, saving.currency)}.`);
+  return dimElementWhenStale(element, isCurrentScenario(saving.input));
+}
 
 /** Asks for the rest of the Layouts page while the worker has the list. That page's worker would have to search again. */
-function prepareLayoutsPage(input: ScenarioInput): void {
+export function prepareLayoutsPage(options: OptionsResult): void {
+  if (!options?.value.advice || !isCurrentScenario(options.input)) return;
   // The Layouts page asks again after a failure, and reports it.
-  for (const name of ["requirements", "costNotes"] as const) ask(name, input).catch(() => {});
+  for (const name of ["requirements", "costNotes"] as const) ask(name, options.input).catch(() => {});
 }

@@ -1,12 +1,13 @@
 // Says whether the baseline's order holds in a what-if, and gives the reasons for its largest changes.
 
+import {Generators} from "observablehq:stdlib";
 import type {OrderVerdict} from "../../lib/analyses/growth/baseline-order.js";
 import {findChangedSettings} from "../../lib/inputs/scenario/describe-changes.js";
 import {createApplyButton} from "../designs/apply-button.js";
 import {dimElementWhenStale, el, type UpdatablePageSection} from "../dom.js";
 import {whenPageIsIdle} from "../idle.js";
 import {isCurrentScenario, isScenarioSettled, waitUntilScenarioSettles} from "../page-scenario.js";
-import type {PlanRenderContext} from "../state/live-plan.js";
+import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
 import {ask} from "../workers/ask.js";
 
 interface ReasonsState {
@@ -14,14 +15,33 @@ interface ReasonsState {
   readonly baseline: PlanRenderContext;
 }
 
+type Verdict = BackgroundCalculationResult<OrderVerdict | undefined> | undefined;
+
+interface ReasonsSection extends UpdatablePageSection<ReasonsState> {
+  /** Yields whether the baseline's order holds, for the lead. */
+  readonly verdicts: AsyncGenerator<Verdict>;
+}
+
+interface Reasons {
+  readonly reasons?: HTMLElement[];
+  readonly verdict?: Promise<OrderVerdict | undefined>;
+}
+
 /** Creates the list of reasons. It stays as it is, dimmed, until a slider is released, so the page below holds still. */
-export function createReasonsSection(): UpdatablePageSection<ReasonsState> {
-  const element = dimElementWhenStale(el("div", "reasons"));
+export function createReasonsSection(): ReasonsSection {
+  const list = dimElementWhenStale(el("div", "reasons"));
+  const element = el("div", {class: "card", hidden: ""}, el("h2", "", "What changed"), list);
+  let report = (_verdict: Verdict) => {};
+  const verdicts = Generators.observe<Verdict>((notify) => {
+    report = notify;
+    notify(undefined);
+    return () => {};
+  });
   let latest: ReasonsState | undefined;
 
   async function show(state: ReasonsState): Promise<void> {
     latest = state;
-    element.ariaBusy = "true";
+    list.ariaBusy = "true";
     if (!isScenarioSettled()) await waitUntilScenarioSettles(undefined);
     await waitForSliderRelease();
 
@@ -29,31 +49,33 @@ export function createReasonsSection(): UpdatablePageSection<ReasonsState> {
     const isOutdated = () => state !== latest || !isCurrentScenario(live.input) || live.isProvisional;
     if (isOutdated()) return;
 
-    const reasons = live.input === baseline.input ? [] : await renderReasons(state);
+    const {reasons = [], verdict} = live.input === baseline.input ? {} : await renderReasons(state);
     if (isOutdated()) return;
-    element.replaceChildren(...reasons);
-    element.ariaBusy = null;
+    list.replaceChildren(...reasons);
+    list.ariaBusy = null;
+    element.hidden = !reasons.length;
+    Promise.resolve(verdict).then((value) => isOutdated() || report({...live, value}));
 
     // A drag displaces the baseline's forecast in the worker, so the page keeps what a what-if needs of it.
     if (live.input !== baseline.input) return;
     await whenPageIsIdle();
     if (!isOutdated()) await Promise.allSettled([askLedger(baseline), ask("baselineOrder", baseline.input)]);
   }
-  return {element, show};
+  return {element, show, verdicts};
 }
 
 const loadReasons = () => import("../../lib/analyses/compare/reasons/reasons.js");
 const askLedger = (baseline: PlanRenderContext) => ask("ledger", baseline.input, {channel: "baseline"});
 
 /** The code loads with the first what-if. If it cannot, the page does without reasons until the next one. */
-async function renderReasons(state: ReasonsState): Promise<HTMLElement[]> {
+async function renderReasons(state: ReasonsState): Promise<Reasons> {
   const {live, baseline} = state;
   const loading = Promise.all([loadReasons(), askLedger(baseline), ask("ledger", live.input)]);
   // Later requests would wait behind the design search.
   const verdict = affectsOrder(state) ? judgeOrder(state).catch(() => undefined) : undefined;
   const offer = offerBaselineServer(state).catch(() => undefined);
   const loaded = await loading.catch(() => undefined);
-  if (!loaded) return [];
+  if (!loaded) return {};
 
   const [{explainChanges}, before, after] = loaded;
   const lines = explainChanges(
@@ -62,10 +84,10 @@ async function renderReasons(state: ReasonsState): Promise<HTMLElement[]> {
     live.currency,
     verdict !== undefined
   ).map(({change, cause}) => el("p", "", el("b", "", `${change}:`), ` ${cause}.`));
-  if (verdict) return [renderVerdict(verdict, offer), ...lines];
+  if (verdict) return {reasons: [renderVerdict(verdict, offer), ...lines], verdict};
 
   lines[0]?.append((await offer) ?? "");
-  return lines;
+  return {reasons: lines};
 }
 
 /** The verdict takes a second forecast, so its line fills in after the reasons. */

@@ -64,6 +64,6 @@ export function renderPlanWarningsAndNotes({
   const items = entries.map(renderEntry);
   const byPriority = sort(items, (item) => !shown.includes(entries[items.indexOf(item)]));
   return dimElementWhenStale(
-    el("div", "", el("ul", "risks", items), collapseWithShowAllButton(byPriority, shown.length))
+    el("div", "", el("ul", "rows risks", items), collapseWithShowAllButton(byPriority, shown.length))
   );
 }

@@ -1,6 +1,8 @@
-// Renders the editable table of node pools. Its rows stay in the document, so that an input keeps the focus.
+// Renders the full BOM, whose node pools open for editing. Its rows stay in the document, so that an input keeps the focus.
 
 import {index, sum} from "d3-array";
+import type {Bom, BomLine} from "../../lib/analyses/bom/bom.js";
+import {groupLines, sumBomLines} from "../../lib/analyses/bom/groups.js";
 import {lockHardware, planAutomaticHardware} from "../../lib/analyses/hardware/edits.js";
 import type {PoolGroup, PoolRow} from "../../lib/analyses/hardware/pool-rows.js";
 import {getPoolKey, groupPoolRows, listPoolRows} from "../../lib/analyses/hardware/pool-rows.js";
@@ -19,61 +21,73 @@ import {usesBareMetalNodes} from "../../lib/inputs/scenario/scenario.js";
 import {rateSettingKeys} from "../../lib/model/cost/pricing.js";
 import {findHardwareChoiceProblems} from "../../lib/model/nodes/choice-problems.js";
 import type {BomPlan} from "../../lib/model/plan/bom-plan.js";
+import {type CurrentAndBaselinePlans, createFigureColumns} from "../bom-table.js";
 import type {ElementChild, UpdatablePageSection} from "../dom.js";
 import {createButton, dimElementWhenStale, el, setText} from "../dom.js";
 import {registerDisplayedPlan} from "../explain.js";
 import {changeScenario} from "../page-scenario.js";
 import {patchChildren} from "../patch.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
+import {makeFocusableWhenScrollable} from "../table.js";
 import {createErrorMessageElement} from "../text-box.js";
 import {createResetButton} from "./locked-control.js";
+import {renderGroupTitle, renderOtherRows, renderServerRows, renderTotalRow} from "./other-rows.js";
 import {createPoolRow, POOL_PLAN_NAME} from "./pool-row.js";
 import {getPoolView} from "./pool-view.js";
 
-export interface PoolTableState {
-  readonly live: PlanRenderContext;
+export interface PoolTableState extends CurrentAndBaselinePlans {
   readonly outlook: BackgroundCalculationResult<PoolOutlook> | undefined;
   readonly simulation: BackgroundCalculationResult<PoolP90> | undefined;
 }
 
-/** @param showsPool Selects the pools to show. A table with a selection has no toolbar. */
+/** @param showsPool Selects the pools to show. They start open, and the table has no toolbar, other items or total. */
 export function createPoolTable(showsPool?: (row: PoolRow) => boolean): UpdatablePageSection<PoolTableState> {
-  const headings = ["Node pool", "Nodes × size", "CPU", "Memory", "Workload clusters", "Amortized monthly"];
-  const head = el(
-    "thead",
-    "",
-    el(
-      "tr",
-      "",
-      headings.map((text, column) => el("th", {scope: "col", class: column > 3 && "numeric"}, text))
-    )
+  const head = el("thead", "");
+  const servers = el("tbody", "");
+  const others = el("tbody", "");
+  const foot = el("tfoot", "");
+  const table = el("table", "");
+  const box = el(
+    "div",
+    {class: "table stacks", role: "region", "aria-label": showsPool ? "Node pools" : "Bill of materials"},
+    table
   );
-  const table = el("table", {"aria-label": "Node pools"}, head);
   const toolbar = el("div", "section-head");
   const catalogField = createCatalogField();
   const legend = el(
     "p",
-    "footnote",
-    "Bars show each node with one node down, and the pool is full at the tick. The thin line reaches the P90: 90% of simulations stay below it."
+    "footnote screen-only",
+    !showsPool && "Open a node pool to edit it and see its load. ",
+    "A pool is full at the tick, and 90% of simulations (the P90) stay within the light bar."
   );
   const element = el(
     "div",
     {class: "pool-table", "data-plan": POOL_PLAN_NAME},
-    !showsPool && [toolbar, catalogField.element],
-    el("div", "table", table),
-    legend
+    !showsPool && toolbar,
+    makeFocusableWhenScrollable(box),
+    legend,
+    !showsPool && catalogField.element
   );
   const rowsByKey = new Map<string, ReturnType<typeof createPoolRow>>();
   const titles: HTMLElement[] = [];
   let byRegion = false;
 
   function show(state: PoolTableState): void {
-    const {live, outlook, simulation} = state;
+    const {live, baseline, outlook, simulation} = state;
     const {catalog} = live;
     const view = getPoolView(live);
     registerDisplayedPlan(view.live.bomPlan, catalog, POOL_PLAN_NAME);
 
+    const columns = createFigureColumns(state);
+    const headings = [
+      el("th", {scope: "col"}, "Item"),
+      el("th", {scope: "col"}, "Specification"),
+      ...columns.renderHeadings()
+    ];
+    patchChildren(head, [el("tr", "", headings)]);
+
     const allRows = listPoolRows(view.plan, catalog);
+    const rowsBefore = listPoolRows(baseline.plan, baseline.catalog);
     const automatic = index(view.isExisting ? allRows : listAutomaticRows(view.live.bomPlan, catalog), getPoolKey);
     const poolGroups = groupPoolRows(allRows, byRegion);
     const bodies = poolGroups.flatMap((poolGroup, position) => {
@@ -83,19 +97,35 @@ export function createPoolTable(showsPool?: (row: PoolRow) => boolean): Updatabl
       const shown = poolGroup.pools
         .filter(([row]) => !showsPool || showsPool(row))
         .map((rows) => {
+          const keys = rows.map(getPoolKey);
           const key = getPoolKey(rows[0]);
-          const section = rowsByKey.get(key) ?? createPoolRow();
+          const section = rowsByKey.get(key) ?? createPoolRow(Boolean(showsPool));
           rowsByKey.set(key, section);
-          const automaticUsd = sum(rows, (row) => automatic.get(getPoolKey(row))?.usdPerMonth);
-          section.show({view, rows, groupName, options, automaticUsd, outlook, simulation});
+
+          const group = groupLines(rows[0].name, selectLines(columns.bom, rows));
+          const before = selectLines(
+            columns.before,
+            rowsBefore.filter((row) => keys.includes(getPoolKey(row)))
+          );
+          const figures = columns.renderCells(group, sumBomLines(before), group.condition);
+          const automaticUsd = sum(keys, (each) => automatic.get(each)?.usdPerMonth);
+          section.show({view, rows, groupName, group, figures, options, automaticUsd, outlook, simulation});
           return section.element;
         });
       titles[position] ??= el("tbody", "pool-group");
-      patchChildren(titles[position], [el("tr", "", el("th", {scope: "rowgroup", colspan: "6"}, groupName))]);
+      patchChildren(titles[position], [renderGroupTitle(groupName, headings.length)]);
       return shown.length ? [titles[position], ...shown] : [];
     });
-    placeChildren(table, [head, ...bodies]);
+    placeChildren(table, showsPool ? [head, ...bodies] : [head, servers, ...bodies, others, foot]);
     if (showsPool) return;
+
+    const poolLines = new Set([...selectLines(columns.bom, allRows), ...selectLines(columns.before, rowsBefore)]);
+    patchChildren(servers, renderServerRows(state, headings.length));
+    patchChildren(
+      others,
+      renderOtherRows(state, columns, (line) => !poolLines.has(line), headings.length)
+    );
+    patchChildren(foot, [renderTotalRow(columns)]);
 
     const canSplit = byRegion || poolGroups.some(({regions}) => regions.length > 1);
     const split = createButton("Edit regions separately", () => {
@@ -104,7 +134,7 @@ export function createPoolTable(showsPool?: (row: PoolRow) => boolean): Updatabl
     });
     split.ariaPressed = String(byRegion);
     patchChildren(toolbar, [
-      el("h2", "", "Node pools"),
+      el("h2", "", "Bill of materials"),
       el("span", "actions", canSplit && split, !view.isExisting && renderActions(state))
     ]);
     catalogField.show(live);
@@ -112,6 +142,9 @@ export function createPoolTable(showsPool?: (row: PoolRow) => boolean): Updatabl
 
   return {element, show};
 }
+
+const selectLines = ({lines}: Bom, rows: readonly PoolRow[]): BomLine[] =>
+  lines.filter(({id}) => rows.some(({lineIds}) => lineIds.includes(id)));
 
 let lastAutomatic:
   | {readonly scenario: Scenario; readonly catalog: Catalog; readonly rows: readonly PoolRow[]}

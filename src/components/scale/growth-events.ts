@@ -8,7 +8,7 @@ import {
 } from "../../lib/analyses/growth/growth-path.js";
 import type {NextCluster} from "../../lib/analyses/growth/next-cluster.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
-import {formatCount, formatScaleTierName} from "../../lib/common/text/format.js";
+import {formatCount} from "../../lib/common/text/format.js";
 import {scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import {formatForecastDate, formatShortMonth} from "../../lib/model/base/forecast-dates.js";
 import {
@@ -18,7 +18,6 @@ import {
 } from "../../lib/notices/summary.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import {isCurrentScenario} from "../page-scenario.js";
-import {renderSizedFor} from "../sized-for.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
 import type {GrowthPathOverlayData} from "./map-overlay.js";
 import {formatClusterAndMachineCounts} from "./readout.js";
@@ -63,16 +62,11 @@ export function locateNextCluster(
 }
 
 export function renderScalePageHeading(
-  {bomPlan, input}: PlanRenderContext,
+  {input}: PlanRenderContext,
   path: MonthlySizingForecastResult | undefined
 ): HTMLElement {
-  const next = el("span", "", path ? ` and ${describeNextRequiredChange(path.value)}` : "");
-  return el(
-    "span",
-    "",
-    `Your fleet is in the ${formatScaleTierName(bomPlan.today.tier.id)} tier`,
-    dimElementWhenStale(next, path?.input === input)
-  );
+  const text = path ? describeNextRequiredChange(path.value) : "Calculating…";
+  return dimElementWhenStale(el("span", "", text), path?.input === input);
 }
 
 export function renderScaleLeadParagraph(live: PlanRenderContext): HTMLElement {
@@ -82,7 +76,6 @@ export function renderScaleLeadParagraph(live: PlanRenderContext): HTMLElement {
     "span",
     "",
     `${describeManagementClusterCount(bomPlan)}. `,
-    renderSizedFor(live),
     problem ? el("b", "warning", problem) : describeClusterCountReason(bomPlan, catalog)
   );
 }
@@ -104,7 +97,7 @@ export function renderSizingChangeList(
     )
   );
 
-  const list = el("ol", {class: "path-events", "aria-label": "Changes along the growth path"}, items);
+  const list = el("ol", {class: "rows path-events", "aria-label": "Changes along the growth path"}, items);
   const note =
     omitted > 0 && el("small", "", `Not listed: ${formatCount(omitted, "changes")} between the last two rows.`);
   const later = next?.input === input && next.value && el("p", "next-cluster", describeNextCluster(next.value));

@@ -30,8 +30,8 @@ export interface ScaleMapGeometry {
   readonly y: Plot.Scale;
 }
 
-const margins = {left: 46, top: 24, right: 18, bottom: 40};
-const MIN_HEIGHT = 420;
+const margins = {left: 50, top: 28, right: 18, bottom: 44};
+const MIN_HEIGHT = 400;
 const MAX_HEIGHT = 560;
 const HEIGHT_PER_WIDTH = 0.68;
 

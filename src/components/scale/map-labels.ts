@@ -25,7 +25,7 @@ export interface ScaleMapLabel extends ScaleMapFleetSize {
 }
 
 // These constants estimate the size of a label, in pixels.
-const CHARACTER_WIDTH = 6.4;
+const CHARACTER_WIDTH = 7;
 const LABEL_HEIGHT = 13;
 const LABEL_PADDING = 6;
 /** The horizontal position at which area labels line up on the map, from 0 (left edge) to 1 (right edge). */

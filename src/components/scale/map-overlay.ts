@@ -59,7 +59,7 @@ interface OverlayLayout {
 const EVENT_RADIUS = 9;
 const MARKER_SIZE = 2 * EVENT_RADIUS + 2;
 // These constants estimate the size of a tag, in pixels.
-const CHARACTER_WIDTH = 6.5;
+const CHARACTER_WIDTH = 7.3;
 const LINE_HEIGHT = 14;
 const TAG_PADDING = 4;
 /** The distances from a point to the edge of its tag, in the order in which they are tried. */
@@ -204,6 +204,6 @@ function drawMarker({letter, point, center: {x, y}}: Marker): SVGElement {
   return svg`<g>
     ${x === point.x ? null : leader}
     <circle cx=${x} cy=${y} r=${EVENT_RADIUS} stroke="var(--bg)" stroke-width="1.5" />
-    <text x=${x} y=${y} dy="0.34em" fill="var(--bg)" font-size="11" font-weight="700">${letter}</text>
+    <text x=${x} y=${y} dy="0.34em" fill="var(--bg)" font-size="13" font-weight="700">${letter}</text>
   </g>`;
 }

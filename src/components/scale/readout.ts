@@ -1,7 +1,11 @@
 // Renders the figures of the current fleet, or of the fleet under the map's cursor. They always come from an exact plan
 // for that fleet.
 
-import {type ScaleMapFleetSize, summarizePlanForScaleMap} from "../../lib/analyses/sweep/fleet-summary.js";
+import {
+  planFleetSizesForScaleMap,
+  type ScaleMapFleetSize,
+  summarizePlanForScaleMap
+} from "../../lib/analyses/sweep/fleet-summary.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {
   formatCount,
@@ -36,6 +40,14 @@ export function renderFleetSummaryPanel(
     ? summarizePlanForScaleMap(planBom(mergeSettings(getMapSettings(live.input), hoveredFleet), catalog), catalog, true)
     : current;
 
+  const {clusters, machines} = hoveredFleet ?? live.bomPlan.inputs;
+  const [{managementClusters: needed = 0} = {}] = planFleetSizesForScaleMap(
+    getMapSettings(live.input),
+    [{clusters, machines}],
+    catalog,
+    false
+  );
+
   // Only the current fleet's figures have an explanation. A figure under the cursor has a delta instead.
   const count = (value: number, currentValue: number, path: string): ElementChild =>
     hoveredFleet
@@ -62,7 +74,8 @@ export function renderFleetSummaryPanel(
         el("b", "", formatClusterAndMachineCounts(displayed)),
         ` · ${formatScaleTierName(displayed.tier)}`
       ),
-      el("small", "", hoveredFleet ? "Compared with your fleet" : "Your fleet")
+      el("small", "needed", `Needs ${formatCount(needed, "management clusters")} to run.`),
+      el("small", "", hoveredFleet ? "A new plan would start with:" : "Your plan starts with:")
     ),
     el(
       "dl",

@@ -1,10 +1,11 @@
-// Builds the Settings drawer, which opens next to the results. Its contents load when it first opens.
+// Builds the Settings drawer, which opens in the rail. Its contents load when it first opens.
 
 import {getFieldElementId} from "../../lib/inputs/scenario/field-kinds.js";
 import {type FieldKey, scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import {fleetTableKeys} from "../../lib/inputs/scenario/fleet/table.js";
 import {ownedHardwareKeys} from "../../lib/inputs/scenario/hardware-fields.js";
 import {regionTableKeys} from "../../lib/inputs/scenario/region-fields.js";
+import {createCloseButton} from "../dialog.js";
 import {createButton, el} from "../dom.js";
 import {openFleetTable} from "../fleet/open.js";
 import {getWhatYouHaveUrl} from "../orders/link.js";
@@ -23,10 +24,10 @@ export interface SettingsDrawer {
 
 /** Creates the Settings drawer in its closed state. */
 export function createSettingsDrawer(store: ScenarioStore): SettingsDrawer {
-  const toggle = createButton("Settings", () => (element.hidden ? open() : close()));
-  const closeButton = Object.assign(createButton("×", close, "quiet"), {ariaLabel: "Close settings"});
+  const toggle = createButton("All settings", () => (element.hidden ? open() : close()), "text-link");
+  const closeButton = createCloseButton("Close settings", close);
   const header = el("header", "", el("h2", {id: "settings-title"}, "Settings"), closeButton);
-  const element = el("aside", {class: "drawer", "aria-labelledby": "settings-title", hidden: ""}, header);
+  const element = el("section", {class: "drawer", "aria-labelledby": "settings-title", hidden: ""}, header);
   toggle.ariaExpanded = "false";
 
   let loading: Promise<SettingsPanel> | undefined;
@@ -59,7 +60,10 @@ export function createSettingsDrawer(store: ScenarioStore): SettingsDrawer {
     setOpen(true);
     panel.arrange();
     if (key) panel.focus(key);
-    else closeButton.focus();
+    else {
+      closeButton.focus();
+      element.scrollIntoView();
+    }
   }
 
   function close(): void {
@@ -87,8 +91,7 @@ export function createSettingsDrawer(store: ScenarioStore): SettingsDrawer {
   addEventListener(
     "keydown",
     ({key}) => {
-      if (key === "Escape" && !element.hidden && !document.querySelector("dialog[open], .downloads[open], .more[open]"))
-        close();
+      if (key === "Escape" && !element.hidden && !document.querySelector("dialog[open], .menu[open]")) close();
     },
     {capture: true}
   );

@@ -1,18 +1,25 @@
-// Opens the Plan your fleet dialog, which replaces an example with the user's own plan. It loads on demand.
+// Opens the Plan your fleet dialog, which replaces an example with the user's own plan, or edits that plan. It loads on demand.
 
 import {findFleetControllerLayout} from "../../lib/analyses/bom/switches.js";
 import {applyChanges} from "../../lib/analyses/designs/candidates/settings.js";
+import {formatCount} from "../../lib/common/text/format.js";
 import {getErrorMessage} from "../../lib/common/text/parse.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import {resetHardware} from "../../lib/inputs/scenario/chosen-hardware.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {createNewPlanInput} from "../../lib/inputs/scenario/forms/new-plan.js";
+import {applyScenarioPreset, scaleTierPresets} from "../../lib/inputs/scenario/scale-tiers.js";
 import {completeScenario, resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
+import {createDialog, showDialog} from "../dialog.js";
 import {createButton, el} from "../dom.js";
 import {getWhatYouHaveUrl} from "../orders/link.js";
-import {loadPricesAndComputePlan, type PlanRenderContext} from "../state/live-plan.js";
+import {loadPricesAndComputePlan, openOtherPlan, type PlanRenderContext} from "../state/live-plan.js";
 import {ScenarioStore} from "../state/store.js";
 import {createFleetQuestions} from "./fleet-questions.js";
+import {findExample} from "./own-plan.js";
 import {formatPlanLine} from "./plan-line.js";
+
+const FORM_ID = "fleet-questions";
 
 /** Imports a cluster list into the dialog that is open. */
 let importList: ((file: File) => void) | undefined;
@@ -27,11 +34,12 @@ export function openFleetDialog(page: ScenarioStore, list?: File): void {
 
   const {catalog} = page;
   const answers = new ScenarioStore(catalog, {});
-  answers.replace(createNewPlanInput(page.value, page.baseline));
+  const isExample = findExample(page) !== undefined;
+  answers.replace(isExample ? createNewPlanInput(page.value, page.baseline) : page.value);
   let isRunning = false;
 
   const result = el("p", {class: "result", role: "status"});
-  const confirm = el("button", {type: "submit", class: "primary"}, "Show my plan");
+  const confirm = el("button", {type: "submit", class: "primary", form: FORM_ID}, "Show my plan");
   const cancel = createButton("Cancel", () => dialog.close());
   const {questions, importFile} = createFleetQuestions(
     (changes) => answers.trySet(changes),
@@ -40,9 +48,12 @@ export function openFleetDialog(page: ScenarioStore, list?: File): void {
       confirm.textContent = isRunning ? "Enter what you have" : "Show my plan";
     }
   );
-  const title = el("h2", {id: "fleet-dialog-title"}, "Plan your fleet");
-  const form = el("form", "", title, questions, el("div", "row", result, cancel, confirm));
-  const dialog = el("dialog", {class: "fleet-dialog", "aria-labelledby": title.id}, form);
+  const form = el("form", {id: FORM_ID}, questions);
+  const presets = renderPresets(page, () => dialog.close());
+  const dialog = createDialog("Plan your fleet", [form, presets], {
+    className: "fleet-dialog",
+    actions: [result, cancel, confirm]
+  });
 
   async function show(): Promise<void> {
     const input = answers.value;
@@ -71,23 +82,44 @@ export function openFleetDialog(page: ScenarioStore, list?: File): void {
     const {input} = await planAnswers(answers.value, catalog).catch(() => ({input: answers.value}));
     if (!dialog.open) return;
     dialog.close();
-    page.replace(input, "Replaced the example with your fleet.", {baseline: input});
+    page.replace(input, isExample ? "Replaced the example with your fleet." : "Updated your plan.", {baseline: input});
     if (isRunning) location.assign(getWhatYouHaveUrl());
     else focusHeading();
   }
 
   form.addEventListener("submit", submit);
-  dialog.addEventListener("close", () => dialog.remove());
   // The page's shortcuts, such as Undo, would change the plan behind the dialog.
   dialog.addEventListener("keydown", (event) => event.stopPropagation());
   answers.on("change", show);
   show();
 
-  document.querySelector("main")?.append(dialog);
-  dialog.showModal();
+  showDialog(dialog);
   form.querySelector("input")?.select();
   importList = importFile;
   if (list) importFile(list);
+}
+
+/** Renders a button for each preset. The user's own plan stays as the baseline, and keeps its prices and provider. */
+function renderPresets(page: ScenarioStore, close: () => void): HTMLElement {
+  const buttons = scaleTierPresets.map(({label, input}) => {
+    const button = createButton(label, () => {
+      const next = {
+        ...applyScenarioPreset(page.value, input),
+        ...resetHardware(completeScenario(page.value, page.catalog))
+      };
+      const message = `Loaded the ${label} example fleet.`;
+      close();
+      if (page.example) page.replace(next, message, {baseline: input});
+      else openOtherPlan(page, next, message);
+    });
+    return Object.assign(button, {title: formatCount(input.clusters, "clusters")});
+  });
+  return el(
+    "div",
+    {class: "row presets", role: "group", "aria-label": "Examples"},
+    el("span", "soft", "Or open an example fleet"),
+    buttons
+  );
 }
 
 /** Plans the answers, without those that a later answer made moot, and with the layout that the fleet controller needs. */

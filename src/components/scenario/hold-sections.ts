@@ -1,7 +1,7 @@
 // Keeps the page still during a drag. A section can grow, but does not shrink until the slider is released, so a row or
 // a line of text that comes and goes moves the content below it only once.
 
-const SECTIONS = "#observablehq-main > :is(div, section, details), .title :is(h1, .lead), .baseline-strip";
+const SECTIONS = "#observablehq-main > :is(div, section, details), .title :is(h1, .lead)";
 
 export function holdSectionsDuringDrag(slider: HTMLInputElement): void {
   const minHeights = new Map<HTMLElement, string>();

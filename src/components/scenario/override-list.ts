@@ -1,32 +1,26 @@
-// Lists the scenario's overridden limits and model parameters below the input bar, each with a Reset button.
+// Lists the scenario's overridden limits and model parameters behind a row of the rail, each with a Reset button.
 // It also marks the overrides that have no effect on the plan.
 
-import {formatCount} from "../../lib/common/text/format.js";
 import {
   describeIneffectiveOverride,
   describeOverrides,
   isWorkloadClusterParameter
 } from "../../lib/inputs/scenario/overrides/describe.js";
 import {isWithdrawnOverride} from "../../lib/inputs/scenario/overrides/withdrawn.js";
+import {createDialog, showDialog} from "../dialog.js";
 import {createButton, el} from "../dom.js";
 import type {ScenarioStore} from "../state/store.js";
+import {createFactRow} from "./fact-rows.js";
 
 /**
- * Creates a button that shows how many built-in values the user has overridden, and opens a list of them. The button is
+ * Creates a row that shows how many built-in values the user has overridden, and opens a list of them. The row is
  * hidden if there are none.
  */
-export function createOverridesPopover(store: ScenarioStore): HTMLElement {
-  const toggle = el("button", {type: "button", popovertarget: "override-list"});
-  const list = el("ul", "");
+export function createOverridesRow(store: ScenarioStore): HTMLElement {
+  const list = el("ul", "rows");
   const resetAll = createButton("Reset all", () => store.set({overrides: undefined}, "Reset all overrides."));
-  const popover = el(
-    "div",
-    {id: "override-list", popover: "auto", role: "dialog", "aria-label": "Overrides"},
-    el("b", "", "Overrides"),
-    list,
-    resetAll
-  );
-  const element = el("span", "", toggle, popover);
+  const dialog = createDialog("Overrides", list, {className: "change-list", actions: resetAll});
+  const {element, show: showCount} = createFactRow("Overrides", () => showDialog(dialog));
   const notes = new Map<string, HTMLElement>();
   let shown = store.value.overrides;
 
@@ -52,7 +46,7 @@ export function createOverridesPopover(store: ScenarioStore): HTMLElement {
     list.replaceChildren(...items);
     markIneffective([]);
     element.hidden = !items.length;
-    if (element.hidden && popover.isConnected) popover.togglePopover(false);
+    if (element.hidden) dialog.close();
   }
 
   function markIneffective(ids: readonly string[]): void {
@@ -64,10 +58,7 @@ export function createOverridesPopover(store: ScenarioStore): HTMLElement {
     const unused = [...notes.keys()].filter(
       (id) => isWithdrawnOverride(id) || (ids.includes(id) && !isWorkloadClusterParameter(id))
     );
-    toggle.replaceChildren(
-      formatCount(notes.size, "overrides"),
-      unused.length ? el("span", "no-effect", ` (${unused.length} unused)`) : ""
-    );
+    showCount(`${notes.size}${unused.length ? ` (${unused.length} unused)` : ""}`);
   }
 
   /** Asks a worker which overrides have no effect. It runs only after the inputs settle, so it never slows a drag. */

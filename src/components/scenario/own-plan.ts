@@ -27,14 +27,6 @@ function startPlan(store: ScenarioStore, input: ScenarioInput, example: ScaleTie
   });
 }
 
-/** Starts the user's own plan from a what-if on the example. */
-export async function startFromWhatIf(store: ScenarioStore): Promise<void> {
-  const module = await import("../../lib/inputs/scenario/forms/new-plan.js").catch(() => undefined);
-  const example = findExample(store);
-  if (!module) store.notify("Your plan could not be started. Check your connection, and then try again.");
-  else if (example) startPlan(store, module.createNewPlanInput(store.value, store.baseline), example);
-}
-
 export interface TypedCounts {
   /** Applies a typed count if it describes the user's own fleet, and returns whether it did. */
   readonly apply: (key: CountKey, count: number | undefined) => boolean;

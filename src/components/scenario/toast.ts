@@ -1,9 +1,10 @@
 // Shows the store's messages in a corner of the window.
 
+import {createCloseButton} from "../dialog.js";
 import {createButton, el} from "../dom.js";
 import type {ScenarioStore} from "../state/store.js";
 
-const ANSWER = "h1, .lead, .key-figures, .reasons p";
+const ANSWER = "h1, .lead, .key-figures, .tier-table";
 
 /** Creates the message box. It moves to the top of the window while it would cover the answer at the bottom. */
 export function createToast(store: ScenarioStore): HTMLElement {
@@ -12,10 +13,7 @@ export function createToast(store: ScenarioStore): HTMLElement {
     createButton("Undo", () => store.undo()),
     {title: "Undo (Ctrl+Z)"}
   );
-  const dismiss = Object.assign(
-    createButton("×", () => element.replaceChildren(), "quiet"),
-    {ariaLabel: "Dismiss"}
-  );
+  const dismiss = createCloseButton("Dismiss", () => element.replaceChildren());
 
   function coversAnswer(): boolean {
     const {top, bottom} = element.getBoundingClientRect();

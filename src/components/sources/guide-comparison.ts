@@ -22,6 +22,7 @@ import {registerDisplayedPlan} from "../explain.js";
 import {formatDownloadFileName} from "../files.js";
 import {createScenarioChangeButton} from "../page-scenario.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
+import {renderSwatch} from "../swatch.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
 import {ask} from "../workers/ask.js";
 
@@ -209,7 +210,7 @@ function tierRow(row: ScalingGuideComparisonRow, comparison: ScalingGuideCompari
       ? renderExplainableNumber(group.monthly, `cost.byLine.${group.condition}.eachMonth.plan`, formatAmount)
       : formatAmount(group.monthly);
   };
-  const name = [row.tier && el("i", `swatch tier-${row.tier}`), row.name];
+  const name = [row.tier && renderSwatch(row.tier), row.name];
   return tableRow({name, sizing, cost, reasons: row.reasons}, comparison);
 }
 

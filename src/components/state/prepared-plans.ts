@@ -6,8 +6,8 @@ import {type BomPlan, planBom} from "../../lib/model/plan/bom-plan.js";
 import {ResultCache} from "../workers/result-cache.js";
 import {type HeldServer, planOnServer} from "./held-server.js";
 
-/** This holds the stops of one slider. For each reference plan, they take less than 64 MB. */
-export const MAX_PREPARED_PLANS = 105;
+/** This holds the stops of both sliders. For each reference plan, they take less than 64 MB. */
+export const MAX_PREPARED_PLANS = 70;
 
 interface Entry {
   readonly catalog: Catalog;

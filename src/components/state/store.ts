@@ -94,6 +94,8 @@ export class ScenarioStore {
   #beforeRename: Workbook | undefined;
   /** Runs only during a drag. */
   #timer: NodeJS.Timeout | undefined;
+  /** Whether a drag is under way, and whether it has made its undo step yet. */
+  #openEdit: "begun" | "recorded" | undefined;
   #past: UndoStep[] = [];
   #future: UndoStep[] = [];
   readonly #listeners = new Map<keyof StoreEvents, Set<unknown>>();
@@ -121,6 +123,13 @@ export class ScenarioStore {
 
   get options(): readonly SavedOption[] {
     return this.#state.options;
+  }
+
+  /** Returns the scenario before the last change, or before the one that is under way. */
+  get previous(): ScenarioInput {
+    const isRecorded = this.#openEdit === "recorded" || !this.#differ(this.#committed.value, this.value);
+    const steps = isRecorded ? this.#past : [this.#committed];
+    return steps.findLast(({value}) => this.#differ(value, this.value))?.value ?? this.baseline;
   }
 
   get memo(): MemoText {
@@ -222,6 +231,17 @@ export class ScenarioStore {
     this.#scheduleSettle();
     this.#emit("drag");
     return "";
+  }
+
+  /** Makes all changes until `endEdit()` one undo step, even if the user pauses between them. */
+  beginEdit(): void {
+    this.settle();
+    this.#openEdit = "begun";
+  }
+
+  endEdit(): void {
+    this.settle();
+    this.#openEdit = undefined;
   }
 
   /** Returns the scenario that the changes would produce, or `undefined` if they are invalid. */
@@ -446,7 +466,7 @@ export class ScenarioStore {
   }
 
   #travel(from: UndoStep[], to: UndoStep[]): void {
-    this.settle();
+    this.endEdit();
     const next = from.pop();
     if (!next) return;
 
@@ -466,7 +486,8 @@ export class ScenarioStore {
   #commit(): void {
     // A text box applies its value twice, after a pause and when it is left. That is one undo step.
     if (this.#isStep(this.#committed, this.#state)) {
-      this.#past.push(this.#committed);
+      if (this.#openEdit !== "recorded") this.#past.push(this.#committed);
+      this.#openEdit &&= "recorded";
       this.#past.splice(0, this.#past.length - MAX_UNDO_STEPS);
       this.#future.length = 0;
     }

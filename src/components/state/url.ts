@@ -37,6 +37,9 @@ export interface ParsedScenarioUrl extends ParsedScenarioQuery {
 export function readScenarioFromUrl(catalog: Catalog, fallback: ScenarioInput): ParsedScenarioUrl {
   if (!readQuery()) return {input: fallback, problems: listAddressProblems(), baseline: fallback, options: []};
 
+  // Links of 0.12.0 and earlier have the disk's latency as a parameter of one page.
+  if (/[?&]s\.latency=/.test(readQuery())) replaceQuery(readQuery().replace(/(?<=[?&])s\.latency=/, "etcdDiskMs="));
+
   const link = readScenario(catalog);
   const {baseline, options, ...compared} = parseComparison(readQuery(), catalog);
   const problems = [...link.problems, ...compared.problems];

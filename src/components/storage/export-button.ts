@@ -9,7 +9,7 @@ import {formatTableCsv} from "../../lib/outputs/tables/table.js";
 import {describeDiskAcceptanceTest} from "../../operations/health-check/disk-acceptance.js";
 import type {HealthCheckDefinitions} from "../../operations/health-check/tables.js";
 import {createPlanDownloadButton} from "../download.js";
-import {createDropdownMenu} from "../files.js";
+import {createDownloadMenu} from "../files.js";
 import {computeMonthlyGrowthForecastSync} from "../limits/forecast.js";
 
 export function createStorageExportButton(): HTMLElement {
@@ -17,7 +17,10 @@ export function createStorageExportButton(): HTMLElement {
     const {buildStorageTable} = await import("../../lib/outputs/tables/storage.js");
     return formatTableCsv(buildStorageTable(computeMonthlyGrowthForecastSync(bomPlan, catalog)));
   };
-  return createPlanDownloadButton("Export CSV", "storage-requirements", "csv", build, {name: "Export CSV: storage"});
+  return createPlanDownloadButton("Export CSV", "storage-requirements", "csv", build, {
+    name: "Export CSV: storage",
+    className: "primary"
+  });
 }
 
 /** Creates the menu with the wide file, which adds each volume's load, the user's disk verdicts and the fio test. */
@@ -31,8 +34,7 @@ export function createStorageDownloadMenu(
     const plans = listPlansToExport(computeMonthlyGrowthForecastSync(bomPlan, catalog));
     return formatStorageCsv(plans, catalog, {describeTest, userDisk});
   };
-  return createDropdownMenu(
-    "Other downloads",
+  return createDownloadMenu(
     createPlanDownloadButton("Wide storage table (CSV): all columns, for scripts", "storage", "csv", build)
   );
 }

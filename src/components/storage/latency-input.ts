@@ -4,53 +4,56 @@ import {max} from "d3-array";
 import type {UserDisk} from "../../lib/analyses/bom/disk-verdict.js";
 import {roundToThreeDigits} from "../../lib/common/text/format.js";
 import {getErrorMessage} from "../../lib/common/text/parse.js";
+import {scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import type {HealthCheckMessages} from "../../operations/health-check/tables.js";
 import {el} from "../dom.js";
 import {createFilePickerButton, readUploadedText} from "../files.js";
-import {readQuery} from "../state/address.js";
-import {setUrlParameter} from "../state/url-parameters.js";
-
-const URL_PARAMETER = "s.latency";
+import type {ScenarioStore} from "../state/store.js";
+import {createValidatedTextBox} from "../text-box.js";
 
 type DiskResult = Omit<UserDisk, "measurements">;
 
-/** Creates an input for `Generators.input()`. Its value is `null` while the field is empty or invalid. */
-export function createDiskLatencyInput(texts: HealthCheckMessages): HTMLElement & {value: DiskResult | null} {
-  const field = el("input", {type: "text", inputmode: "decimal", size: "7", placeholder: "15"});
-  const message = el("span", {role: "alert", class: "message"});
+/**
+ * Creates an input for `Generators.input()`. Its value is `null` until the plan has a latency. The plan keeps only the
+ * latency of a fio result, whose other findings last until the page is left.
+ */
+export function createDiskLatencyInput(
+  store: ScenarioStore,
+  texts: HealthCheckMessages
+): HTMLElement & {value: DiskResult | null} {
+  const box = createValidatedTextBox(scenarioFields.etcdDiskMs, (etcdDiskMs) =>
+    store.answer({etcdDiskMs: etcdDiskMs as number | undefined})
+  );
   const picker = createFilePickerButton("Load fio result", "fio result", loadFioResult);
-  const label = el("label", "", "Your disk's p99 fsync latency (ms) ", field);
-  const input = Object.assign(el("div", "disk-latency", label, picker, message), {value: null as DiskResult | null});
+  const label = el("label", "", "Your disk's p99 fsync latency (ms) ", box.control);
+  const input = Object.assign(el("div", "row disk-latency", label, picker, box.message), {
+    value: null as DiskResult | null
+  });
 
-  function readField(): void {
-    const text = field.value.trim();
-    const ms = Number(text.replace(/\s*ms$/, ""));
-    input.value = Number.isFinite(ms) && ms > 0 ? {latencyMs: ms} : null;
+  function show(loaded = input.value): void {
+    const latencyMs = store.value.etcdDiskMs;
+    const isSet = typeof latencyMs === "number";
+    box.write(isSet ? String(latencyMs) : "");
+    if (loaded === input.value && loaded?.latencyMs === latencyMs) return;
 
-    const isInvalid = text !== "" && input.value === null;
-    field.ariaInvalid = String(isInvalid);
-    message.textContent = isInvalid ? `The latency must be a number above 0, such as 15, got "${text}".` : "";
+    input.value = loaded && loaded.latencyMs === latencyMs ? loaded : isSet ? {latencyMs} : null;
+    input.dispatchEvent(new Event("input", {bubbles: true}));
   }
-
-  const saveToUrl = () => setUrlParameter(URL_PARAMETER, String(input.value?.latencyMs ?? ""));
 
   async function loadFioResult(file: File): Promise<void> {
     try {
       const result = await readFioResult(file, texts);
-      field.value = String(result.latencyMs);
-      readField();
-      input.value = result;
-      input.dispatchEvent(new Event("input", {bubbles: true}));
-      saveToUrl();
+      box.reset();
+      const problem = store.answer({etcdDiskMs: result.latencyMs});
+      if (problem) throw new Error(problem);
+      show(result);
     } catch (error) {
-      message.textContent = `${file.name}: ${getErrorMessage(error)}`;
+      box.message.textContent = `${file.name}: ${getErrorMessage(error)}`;
     }
   }
 
-  field.value = new URLSearchParams(readQuery()).get(URL_PARAMETER) ?? "";
-  field.addEventListener("input", readField);
-  field.addEventListener("change", saveToUrl);
-  readField();
+  store.on("change", () => show());
+  show();
   return input;
 }
 

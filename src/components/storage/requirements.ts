@@ -27,7 +27,9 @@ import type {PlanBomLine} from "../../lib/model/base/bill.js";
 import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import {dimElementWhenStale, el} from "../dom.js";
+import {renderUtilizationBar} from "../meter.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
+import {renderSwatch} from "../swatch.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
 /** The identical disks of one or more regions. */
@@ -59,14 +61,16 @@ export function renderDiskRequirementsTable(
     const {line, name, tier, regions, count, sizeGiB} = disk;
     const throughput = selectThroughputField(line);
     const peak = peaks.find(({id}) => id === line.id)?.writeIops;
+    const place = regions.length === regionCount && regionCount > 2 ? `All ${regionCount} regions` : regions.join(", ");
     return {
-      Tier: el("span", "", tier && el("i", `swatch tier-${tier}`), name),
-      ...(regionCount > 1 && {
-        Regions: regions.length === regionCount && regionCount > 2 ? `All ${regionCount}` : regions.join(", ")
-      }),
+      Tier: el("span", "", tier && renderSwatch(tier), name, regionCount > 1 && el("small", "", place)),
       Volumes: count,
-      "Size (GiB)": renderExplainableNumber(sizeGiB, getPerDiskGiBExplanationPath(line.id)),
-      Type: line.storageClass || "Any",
+      "Size and type": el(
+        "span",
+        "specification",
+        renderExplainableNumber(sizeGiB, getPerDiskGiBExplanationPath(line.id)),
+        ` GiB ${line.storageClass}`
+      ),
       "Expected peak write IOPS": peak === undefined ? "–" : renderPeak(peak, line, fullIops),
       "Min. write IOPS": renderExplainableNumber(line.iops, `bill.${line.id}.iops`),
       "Min. write MB/s": renderExplainableNumber(line[throughput], `bill.${line.id}.${throughput}`),
@@ -110,13 +114,7 @@ function hasLaterTargets({plan, value}: BackgroundCalculationResult<FinalDiskTar
 
 /** Draws a volume's expected peak against its minimum. All bars have the same scale, which ends at `fullIops`. */
 function renderPeak(peak: number, {id, iops}: PlanBomLine, fullIops: number): HTMLElement {
-  const toPercent = (amount: number) => `${((100 * amount) / fullIops).toFixed(1)}%`;
-  const bar = el(
-    "span",
-    {class: "pool-bar", "aria-hidden": "true"},
-    el("i", {style: `width: ${toPercent(peak)}`}),
-    iops ? el("i", {class: "tick", style: `left: ${toPercent(iops)}`}) : undefined
-  );
+  const bar = renderUtilizationBar({used: peak, capacity: iops || fullIops, maximum: fullIops});
   return el("span", "numeric volume-peak", bar, renderExplainableNumber(peak, `volumes.${id}.writeIops`));
 }
 

@@ -4,6 +4,7 @@ import type {BomGrouping} from "../../lib/analyses/bom/groups.js";
 import {type CurrentAndBaselinePlans, renderBomTable} from "../bom-table.js";
 import {createReplacedSection, type UpdatablePageSection} from "../dom.js";
 import {registerDisplayedPlan} from "../explain.js";
+import type {OptionsResult} from "../layouts/table.js";
 import {createGeneratorFromScenarioStore} from "../page-scenario.js";
 import {loadPricesAndComputePlan, type PlanRenderContext, watchBaselinePlan} from "../state/live-plan.js";
 import {watchBaselineQuery, watchOptions, watchQuery} from "../workers/watch.js";
@@ -19,16 +20,16 @@ export function createBomTable(bar: HTMLElement, by: BomGrouping): HTMLElement {
 }
 
 export async function createDiagram(bar: HTMLElement): Promise<HTMLElement> {
-  const {createArchitectureDiagramSection} = await import("../overview/architecture.js");
-  return follow(createArchitectureDiagramSection(), {
-    live: watchPlan(bar),
-    baseline: watchBaselinePlan(),
-    offers: watchQuery("tiers")
-  });
+  const {renderDiagram} = await import("../diagram.js");
+  const section = createReplacedSection(({live}: {readonly live: PlanRenderContext}) => renderDiagram(live));
+  return follow(section, {live: watchPlan(bar)});
 }
 
 export async function createLayoutTable(bar: HTMLElement): Promise<HTMLElement> {
-  const {section} = await import("../overview/layouts.js");
+  const {renderLayoutTable} = await import("../layouts/table.js");
+  const section = createReplacedSection(({live, options}: {live: PlanRenderContext; options: OptionsResult}) =>
+    renderLayoutTable(live, options, {isCompact: live.plan.scenario.regions.length > 1})
+  );
   return follow(section, {live: watchPlan(bar), options: watchOptions()});
 }
 

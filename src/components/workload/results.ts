@@ -23,13 +23,7 @@ export function renderWorkloadClusterUtilizationChart(
     utilisation: used.likely,
     range: ranges?.limits[id]
   }));
-  return renderLimitUtilizationChart(
-    "Utilization, with the P10 to P90 range (%)",
-    bars,
-    1,
-    "",
-    ranges?.cluster === cluster
-  );
+  return renderLimitUtilizationChart("Utilization, with the P10 to P90 range (%)", bars, ranges?.cluster === cluster);
 }
 
 export function renderWorkloadClusterLimitTable({limits}: WorkloadClusterSizingReport): HTMLElement {

@@ -188,7 +188,7 @@ const paragraph =
   };
 
 function text(content: string, x: number, attributes: Readonly<Record<string, string | number>> = {}): string {
-  const allAttributes = Object.entries({x, y: 13, "font-size": 12, fill: colors.ink, ...attributes});
+  const allAttributes = Object.entries({x, y: 13, "font-size": 13, fill: colors.ink, ...attributes});
   return `<text ${allAttributes.map(([name, value]) => `${name}="${value}"`).join(" ")}>${escapeHtml(content)}</text>`;
 }
 

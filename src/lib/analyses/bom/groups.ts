@@ -77,18 +77,18 @@ const groupers: Readonly<Record<BomGrouping, (lines: readonly BomLine[]) => BomG
   tier(lines) {
     const byTier = group(lines, ({tier}) => tier);
     return bomTiersWithRoleIds.flatMap(({id, name, roles}) => {
-      const groupLines = byTier.get(id);
-      return groupLines ? createGroup(id, name, groupLines, formatBomLineFilterQuery({role: roles}), id) : [];
+      const inTier = byTier.get(id);
+      return inTier ? createGroup(id, name, inTier, formatBomLineFilterQuery({role: roles}), id) : [];
     });
   },
   region: (lines) =>
     groups(lines, ({region}) => region)
       .sort(([a], [b]) => Number(a === GLOBAL_REGION) - Number(b === GLOBAL_REGION))
-      .map(([region, groupLines]) =>
+      .map(([region, inRegion]) =>
         createGroup(
           region,
           region === GLOBAL_REGION ? "Global tier" : region,
-          groupLines,
+          inRegion,
           formatBomLineFilterQuery({region})
         )
       ),
@@ -116,6 +116,12 @@ const groupers: Readonly<Record<BomGrouping, (lines: readonly BomLine[]) => BomG
  */
 export function getBomLineName({tier, component, managementCluster}: BomLine): string {
   return tier && managementCluster ? getBomTierName(tier) : component;
+}
+
+/** Sums some lines of a BOM as one row. */
+export function groupLines(name: string, lines: readonly BomLine[]): BomGroup {
+  const ids = lines.map(({id}) => id);
+  return createGroup(ids.join(), name, lines, formatBomLineFilterQuery({id: ids}), lines[0]?.tier);
 }
 
 function createGroup(

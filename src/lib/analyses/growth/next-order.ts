@@ -41,16 +41,20 @@ interface OrderSummary {
 
 /** Returns the heading of a plan's orders: what is approved but not delivered, and the earliest action. */
 export function describeOrders(forecast: GrowthForecast): string {
-  const pending = listPendingItems(forecast);
-  const delivery = max(pending, ({approval}) => approval?.delivery);
-  if (delivery) {
-    const approved = `${formatSummary(summarizeOrder(pending)) || "Order"} approved for delivery by ${formatForecastDate(delivery)}`;
-    return `${approved}. ${describeNextOrder(forecast, true)}`;
-  }
+  const approved = describePendingOrder(forecast);
+  if (approved) return `${approved}. ${describeNextOrder(forecast, true)}`;
 
   const next = describeNextOrder(forecast);
   const size = formatCount(forecast.growth.scenario.clusters, "clusters");
   return hasStaleFleet(forecast) ? `If you still have ${size}, ${lowerFirst(next)}` : next;
+}
+
+/** Says what is approved but not delivered, or returns "" if nothing is. */
+export function describePendingOrder(forecast: GrowthForecast): string {
+  const pending = listPendingItems(forecast);
+  const delivery = max(pending, ({approval}) => approval?.delivery);
+  if (!delivery) return "";
+  return `${formatSummary(summarizeOrder(pending)) || "Order"} approved for delivery by ${formatForecastDate(delivery)}`;
 }
 
 /** Lists the orders that the user has to place, earliest first. */

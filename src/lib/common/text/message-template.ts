@@ -61,6 +61,17 @@ export function renderMessageParts(
 const PLACEHOLDER = /\{(\w+)(?: (or))?(?: ([^|{}]*)\|([^|{}]*))?\}/;
 const ALL_PLACEHOLDERS = new RegExp(PLACEHOLDER, "g");
 
+/** Returns what is wrong with a template's syntax, or "" if it renders without leaving any of that syntax in its text. */
+export function findTemplateProblem(template: string): string {
+  const text = template.replace(ALL_PLACEHOLDERS, "");
+  if (/[{}]/.test(text)) return "has a malformed placeholder; write {name} or {name singular|plural}";
+  if (/\[[^\]]*\[/.test(text)) return "has an optional section inside another; use two messages instead";
+
+  const outside = text.replace(/\[[^\]]*\]/g, "");
+  if (/[[\]]/.test(outside)) return "has a square bracket without its partner";
+  return /\S\||\|\S/.test(outside) ? "has alternatives outside an optional section; write [one|other]" : "";
+}
+
 const hasContent = (value: MessageParamValue) => (typeof value === "object" ? Boolean(value?.length) : Boolean(value));
 
 function formatParam(value: NonNullable<MessageParamValue>, conjunction?: string): string {

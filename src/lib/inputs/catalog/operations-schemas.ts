@@ -7,6 +7,7 @@ import {
   idListCellSchema,
   nonNegativeNumberCellSchema,
   nullableCellSchema,
+  optionalTemplateCellSchema,
   optionalTextCellSchema,
   textCellSchema
 } from "./read-table.js";
@@ -66,7 +67,7 @@ export const checklistPhaseSchema = createCorrectedRowSchema({
 export const checklistStepSchema = createCorrectedRowSchema({
   phase: textCellSchema,
   title: textCellSchema,
-  text: optionalTextCellSchema,
+  text: optionalTemplateCellSchema,
   command: optionalTextCellSchema,
   query: optionalTextCellSchema,
   provider: enumCellSchema(["any", ...providers]),

@@ -4,6 +4,7 @@ import {csvParseRows} from "d3-dsv";
 import {isSeq, LineCounter, parseDocument} from "yaml";
 import {z} from "zod";
 import {truncateErrorMessageList} from "../../common/text/format.js";
+import {findTemplateProblem} from "../../common/text/message-template.js";
 import {isoDatePattern, signedNumberPattern, unsignedNumberPattern} from "../../common/text/parse.js";
 import {getDataFilePathForRow, parameterProvenanceKinds, providers} from "./vocabulary.js";
 
@@ -17,6 +18,12 @@ const createNumberSchema = (pattern: RegExp, description: string) =>
 
 export const textCellSchema = z.string().trim().min(1, "must not be empty");
 export const optionalTextCellSchema = z.string().trim();
+/** A cell that `renderMessage()` fills in. It can be empty. */
+export const optionalTemplateCellSchema = optionalTextCellSchema.check(({value, issues}) => {
+  const message = findTemplateProblem(value);
+  if (message) issues.push({code: "custom", input: value, message});
+});
+export const templateCellSchema = optionalTemplateCellSchema.min(1, "must not be empty");
 export const nonNegativeNumberCellSchema = createNumberSchema(unsignedNumberPattern, "a number of at least 0");
 export const signedNumberCellSchema = createNumberSchema(signedNumberPattern, "a number");
 export const integerCellSchema = createNumberSchema(/^\d+$/, "a whole number of at least 0");

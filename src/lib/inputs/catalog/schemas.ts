@@ -10,8 +10,10 @@ import {
   integerCellSchema,
   nonNegativeNumberCellSchema,
   nullableCellSchema,
+  optionalTemplateCellSchema,
   optionalTextCellSchema,
   providerCellSchema,
+  templateCellSchema,
   textCellSchema,
   versionCellSchema,
   yesNoCellSchema
@@ -284,17 +286,17 @@ export const workloadClusterBestPracticeSchema = createRowSchemaWithCitation({
 });
 
 /** A table row for a message template. `renderMessage()` in src/lib/common/text/message-template.ts describes the syntax. */
-export const messageTemplateSchema = z.strictObject({id: textCellSchema, text: textCellSchema});
+export const messageTemplateSchema = z.strictObject({id: textCellSchema, text: templateCellSchema});
 
 /** A table row with the text templates for one line item of a purchase order. */
 export const purchaseOrderItemTemplateSchema = z.strictObject({
   id: textCellSchema,
-  item: textCellSchema,
-  specification: optionalTextCellSchema,
-  unit: optionalTextCellSchema,
+  item: templateCellSchema,
+  specification: optionalTemplateCellSchema,
+  unit: optionalTemplateCellSchema,
   /** The purchase list's shorter specification, and its note. */
-  summary: optionalTextCellSchema,
-  note: optionalTextCellSchema
+  summary: optionalTemplateCellSchema,
+  note: optionalTemplateCellSchema
 });
 
 /**
@@ -310,5 +312,5 @@ export const planWarningOrInfoTemplateSchema = messageTemplateSchema.extend({
    * The template that says why the plan is infeasible and how to fix it. It is empty if the warning does not make a
    * plan infeasible.
    */
-  obstacle: optionalTextCellSchema
+  obstacle: optionalTemplateCellSchema
 });

@@ -148,7 +148,8 @@ function buildHostCapacityAndWatts(pricing: RateContext, size = "", hasDrives = 
   };
 }
 
-function getVmDiskCopies(pricing: RateContext): ModelValue {
+/** Returns the storage replication factor of VM disks. */
+export function getVmDiskCopies(pricing: Pick<RateContext, "scenario" | "catalog" | "book">): ModelValue {
   const isCeph =
     storesVmsInCeph(pricing) ||
     (usesDataFoundation(pricing.scenario) && getModelParameterRow(pricing.catalog, "ceph-copies").value > 0);

@@ -24,13 +24,9 @@ import {formatTcoLabel} from "../../model/cost/cost.js";
 import type {BomPlan} from "../../model/plan/bom-plan.js";
 import {describeServersToOrder} from "../../notices/headline.js";
 import {describeMonthly, describePlacement, describeUpfront, getMonthlyFigure} from "../../notices/key-figures.js";
+import {describeNeed} from "../../notices/need.js";
 import {listUnusedPriceWarnings} from "../../notices/plan-notices.js";
-import {
-  describeClusterCountReason,
-  describeManagementClusterCount,
-  describeProblemForLead,
-  describeSizedFleet
-} from "../../notices/summary.js";
+import {describeClusterCountReason, describeProblemForLead, describeSizedFleet} from "../../notices/summary.js";
 
 export interface SavedFigures {
   readonly bomPlan: BomPlan;
@@ -62,7 +58,7 @@ export function formatSummary(title: string, figures: SavedFigures): string {
 
   return `<main id="summary">
 ${tag("p", title)}
-${tag("h1", forecast.nextOrder?.heading || describeManagementClusterCount(bomPlan))}
+${tag("h1", forecast.nextOrder?.heading || describeNeed(bomPlan, formatMachineCount(bom.lines)))}
 ${warnings.map((text) => `<p>${tag("strong", text)}</p>`).join("\n")}
 ${tag("p", sizedFor ? `${sizedFor}. ${reason}`.trim() : reason)}
 ${biggest && isDecisive ? `<p>${tag("strong", biggest)}</p>` : ""}

@@ -1,0 +1,44 @@
+// Says what a plan needs, in the headline and the lead that open the Overview and a saved web page.
+
+import {formatCount} from "../common/text/format.js";
+import type {BomPlan} from "../model/plan/bom-plan.js";
+import {getPurchasedServerCount} from "../model/plan/hardware.js";
+import type {Plan} from "../model/plan/plan.js";
+
+/** Returns whether a region still has a name that Headroom gave it, such as "region-1". */
+export const isUnnamedRegion = (name: string): boolean => /^region-\d+$/.test(name);
+
+/** A longer name would push the headline onto a second line. */
+const MAX_NAME_LENGTH = 16;
+
+const listHubs = ({management}: Plan) => management.regions.filter(({managementClusters}) => managementClusters > 0);
+
+/**
+ * Says what to get, such as "280 clusters need 24 VMs in Frankfurt" or "140 clusters need 4 servers".
+ *
+ * @param machines the BOM's machines, such as "24 VMs"
+ */
+export function describeNeed({inputs, ordered}: BomPlan, machines: string): string {
+  const servers = getPurchasedServerCount(ordered.provisioned)?.plan;
+  const [{name = ""} = {}, ...others] = listHubs(ordered);
+  const isNamed = !isUnnamedRegion(name) && name.length <= MAX_NAME_LENGTH;
+  const place = others.length ? ` in ${others.length + 1} regions` : isNamed ? ` in ${name}` : "";
+  const hardware = servers ? formatCount(servers, "servers") : machines;
+  const fleet = formatCount(inputs.clusters, "clusters");
+
+  if (inputs.lockHardware || inputs.pools.length || inputs.serverCount.length) return `${fleet} on ${hardware}${place}`;
+  if (inputs.basis === "guide") return `The NKP guide puts ${fleet} on ${hardware}`;
+  return `${fleet} ${inputs.clusters === 1 ? "needs" : "need"} ${hardware}${place}`;
+}
+
+/** Counts a plan's management clusters, such as "One management cluster per region" or "5 management clusters". */
+export function describeManagementClusters(plan: Plan): string {
+  const {clusters, regions} = plan.management;
+  const hubs = listHubs(plan);
+  const isPerRegion =
+    regions.length > 1 && regions.every(({managementClusters}) => managementClusters * regions.length === clusters);
+  const count = isPerRegion ? clusters / regions.length : clusters;
+  const text = count === 1 ? "One management cluster" : formatCount(count, "management clusters");
+  if (isPerRegion) return `${text} per region`;
+  return regions.length > hubs.length ? `${text} for ${regions.length} regions` : text;
+}
