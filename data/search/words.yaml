@@ -31,6 +31,7 @@ synonyms:
   - bom, bill of materials, parts list
   - fail, outage, die, dies, crash, go down, goes down, lost, lose, disaster
   - high availability, highly available, ha, redundancy, redundant, resilience, survive, quorum, spof
+  - overcommit, oversubscription
   - n+1, spare node, spare host
   - blast radius, failure domain, fault domain
   - rto, recovery time, mttr, downtime

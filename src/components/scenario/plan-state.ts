@@ -83,11 +83,13 @@ export function createPlanStateCard(store: ScenarioStore, planFleet: () => void)
 
     const compare = (other: PlanOutline | undefined) => describeTcoChange(now, other, value);
     setText(difference, `TCO vs. baseline: ${compare(base)}`);
-    // Clusters and machines change together, and one of them says enough.
-    const [change = "", ...others] = describeScenarioChanges(previous, value, catalog);
+    const changes = describeScenarioChanges(previous, value, catalog);
+    // Machines and the rows of the fleet table follow the clusters, which say enough.
+    const added = completeScenario(value, catalog).clusters - completeScenario(previous, catalog).clusters;
+    const change = added ? `${added > 0 ? "+" : "−"}${formatCount(Math.abs(added), "clusters")}` : (changes[0] ?? "");
     setText(lastChange, change && `Last: ${change}`);
     setText(lastEffect, change && compare(before));
-    last.title = change && `The last change (${[change, ...others].join("; ")}), and its effect on the TCO`;
+    last.title = change && `The last change (${changes.join("; ")}), and its effect on the TCO`;
     difference.ariaBusy = base || store.isSettled ? null : "true";
     last.ariaBusy = before || store.isSettled ? null : "true";
   }

@@ -138,7 +138,7 @@ function renderHeadings({live, bom, hubs, costKey, isWhatIf}: Table): HTMLElemen
     heading("size", "Size", offersGuideSizing(scenario) && [": ", method]),
     heading("numeric", "vCPU"),
     heading("numeric", "IOPS per\u00a0disk"),
-    heading("numeric", "p99 latency"),
+    heading("numeric latency", "p99 latency"),
     heading("numeric cost", costKey === "amortized" ? "Amortized monthly" : "Monthly (OpEx)"),
     heading("share", el("span", "visually-hidden", "Share and change"))
   );
@@ -223,7 +223,7 @@ function renderSize({lines, vms, objectTB}: BomGroup, {live}: Table): HTMLElemen
   return el(
     "td",
     {class: shortfall ? "size warning" : "size", title},
-    objectTB ? [el("span", "phone-only", `${formatNumber(objectTB)} TB `), `Kept for ${days}`] : machines,
+    objectTB ? [el("span", "phone-only", `${formatNumber(objectTB)} TB. `), `Kept for ${days}`] : machines,
     shortfall && el("span", "visually-hidden", ". Too small")
   );
 }
