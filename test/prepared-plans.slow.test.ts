@@ -7,7 +7,7 @@ import {findHeldServer} from "../src/components/state/held-server.js";
 import {MAX_PREPARED_PLANS, PreparedPlans} from "../src/components/state/prepared-plans.js";
 import {buildBom} from "../src/lib/analyses/bom/bom.js";
 import {mergeSettings} from "../src/lib/inputs/scenario/machine-ratio.js";
-import {computeSliderRange} from "../src/lib/inputs/scenario/slider-range.js";
+import {createSliderTrack} from "../src/lib/inputs/scenario/slider-stops.js";
 import {planBom} from "../src/lib/model/plan/bom-plan.js";
 import {describeProblemForLead} from "../src/lib/notices/summary.js";
 import {timedCases} from "./answers/cases.js";
@@ -24,12 +24,9 @@ async function measureHeapMB(): Promise<number> {
   return process.memoryUsage().heapUsed / 1e6;
 }
 
-test("every stop of a slider fits", () => {
-  const counts = range(1, 50_001).map((value) => {
-    const {min, max, step} = computeSliderRange(value, 1, 50_000);
-    return 1 + (max - min) / step;
-  });
-  expect(Math.max(...counts)).toBeLessThanOrEqual(MAX_PREPARED_PLANS);
+test("every stop of both sliders fits", () => {
+  const counts = range(1, 50_001).map((value) => createSliderTrack(value, 50_000).stops.length);
+  expect(2 * Math.max(...counts)).toBeLessThanOrEqual(MAX_PREPARED_PLANS);
 });
 
 test("a prepared plan is found only for its own fleet, server and catalog, until newer ones displace it", () => {

@@ -14,7 +14,7 @@ import {withPriceBooks} from "../../src/lib/inputs/catalog/catalog-prices.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {mergeSettings, withoutFleetSize} from "../../src/lib/inputs/scenario/machine-ratio.js";
 import {completeScenario, resolvePriceBookId, resolvePriceBookIds} from "../../src/lib/inputs/scenario/scenario.js";
-import {computeSliderRange} from "../../src/lib/inputs/scenario/slider-range.js";
+import {createSliderTrack} from "../../src/lib/inputs/scenario/slider-stops.js";
 import {planBom} from "../../src/lib/model/plan/bom-plan.js";
 import {prepareScenario} from "../../src/lib/model/plan/prepare.js";
 import {describeClusterCountReason} from "../../src/lib/notices/summary.js";
@@ -45,9 +45,9 @@ function openPage(today: string) {
 /** Lists the next stops of the Clusters slider. */
 function listStops(input: ScenarioInput): ScenarioInput[] {
   const {clusters, machines, classes} = completeScenario(input, catalog);
-  const {step} = computeSliderRange(clusters, 1, 50_000);
-  return Array.from({length: STEPS}, (_, index) => {
-    const count = clusters + (index + 1) * step;
+  const {stops} = createSliderTrack(clusters, 50_000);
+  const next = stops.filter((stop) => stop > clusters).slice(0, STEPS);
+  return next.map((count) => {
     const linked = !classes.length && {machines: Math.round((count * machines) / clusters)};
     return mergeSettings(input, {clusters: count, ...linked});
   });
@@ -85,14 +85,10 @@ export const workloads = {
       return STEPS;
     },
 
-  /** These are the offers and the slider bands, before the page is scrolled. */
+  /** These are the offers, before the page is scrolled. */
   Overview: askAll(async (input, ask) => {
-    const {clusters, machines, classes} = completeScenario(input, catalog);
-    const fleet = {clusters, machines, classes};
     await ask("headlineRisk", input);
     await ask("tiers", input);
-    await ask("zones", withoutFleetSize(input), fleet, "linked-clusters", computeSliderRange(clusters, 1, 50_000));
-    await ask("zones", withoutFleetSize(input), fleet, "machines", computeSliderRange(machines, clusters, 2_000_000));
     await ask("options", input, "short");
     await ask("bestSaving", input);
   }),

@@ -3,6 +3,7 @@
 
 import {describe, expect, test} from "vitest";
 import {getErrorMessage} from "../../src/lib/common/text/parse.js";
+import {buildForecastHeadline} from "../../src/lib/analyses/growth/headline.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {fixedMachineLimit} from "../support/machine-limit.js";
 import {tries} from "../support/tries.js";
@@ -69,7 +70,7 @@ describe("the other load's margin beside an order for more than today's fleet", 
     const {input, today} = reopenApproved(approved, "2027-02-28", "2027-08-30", clusters);
     const plan = openPlan(input, today);
     await checks.otherLoad?.(plan);
-    return (await plan.ask("forecast")).verdict;
+    return buildForecastHeadline(plan.forecast()).heading;
   }
 
   // The instances are short, so the order covers 190 clusters. Their VMs have 5 × 12 + 8 × 8 + 3 × 6 + 3 × 4 = 154 cores.

@@ -292,15 +292,3 @@ test.each([5, 60])("the larger of both sizing methods has disks for the volumes 
 
   expect(locked.bom().ordered.evaluation.violations.pools).toEqual([]);
 });
-
-test("the Clusters slider marks a count that falls and rises again on the way to a target", async () => {
-  const fleet = {clusters: 1_243, machines: 38_533};
-  const settings: ScenarioInput = {to: 2_586, by: "2029-05-01", provider: "metal3", bareMetal: true, basis: "larger"};
-  const plan = openPlan({...fleet, ...settings, sizedFor: "first-order"}, "2027-08-30");
-  const bands = await plan.ask("zones", {...fleet, classes: []}, "clusters", {min: 620, max: 2_500, step: 20});
-  for (const clusters of [900, 1_100, 2_500])
-    expect(bands.findLast(({from}) => from <= clusters)?.managementClusters).toBe(
-      plan.change({...fleet, clusters}).bom().ordered.management.clusters
-    );
-  expect(bands.map(({managementClusters}) => managementClusters).slice(-3)).toEqual([6, 5, 6]);
-});

@@ -2,12 +2,9 @@
 
 import {pairs, range} from "d3-array";
 import fc from "fast-check";
-import {describe, expect, test} from "vitest";
-import {planFleetSizesForScaleMap} from "../../src/lib/analyses/sweep/fleet-summary.js";
+import {expect, test} from "vitest";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
-import {computeSliderRange} from "../../src/lib/inputs/scenario/slider-range.js";
 import {planBom} from "../../src/lib/model/plan/bom-plan.js";
-import {findManagementClusterCountBreakpoints} from "../../src/lib/model/plan/design-zones.js";
 import {referenceCases} from "../answers/cases.js";
 import {tries} from "../support/tries.js";
 import {getCatalog, realisticFleet, toScenario} from "./fleets.js";
@@ -79,33 +76,4 @@ test("the Controllers tier of a Metal3 fleet stays once a drag has added it", ()
   });
   expect(hasTier).toEqual(hasTier.toSorted());
   expect(new Set(hasTier).size).toBe(2);
-});
-
-describe.each([
-  ["new servers", bank],
-  ["a cloud", cloud]
-])("a plan with region failover on %s", (_, input) => {
-  test("has the same count in its headline, its slider bands and the Scale map", () => {
-    const catalog = getCatalog(input);
-    const slider = computeSliderRange(2 * input.clusters, 1, 50_000);
-    const bands = findManagementClusterCountBreakpoints(
-      input,
-      {...input, classes: []},
-      "linked-clusters",
-      slider,
-      catalog
-    );
-    expect(bands.length).toBeGreaterThan(1);
-
-    // The count changes between the last stop of one band and the first of the next.
-    const stops = bands.flatMap(({from}) => [from - slider.step, from]).filter((stop) => stop >= slider.min);
-    const fleets = stops.map((stop) => resize(input, stop));
-    const counts = fleets.map((fleet) => planBom(fleet, catalog).ordered.management.clusters);
-    const sizes = fleets.map(({clusters, machines}) => ({clusters, machines}));
-
-    expect(stops.map((stop) => bands.findLast(({from}) => from <= stop)?.managementClusters)).toEqual(counts);
-    expect(planFleetSizesForScaleMap(input, sizes, catalog, false).map((cell) => cell.managementClusters)).toEqual(
-      counts
-    );
-  });
 });

@@ -3,7 +3,6 @@ import {describe, expect, test} from "vitest";
 import {
   type ArchitectureDiagram,
   buildArchitectureDiagram,
-  findRegionBlastRadius,
   formatClusterCardTitle
 } from "../../../../src/lib/analyses/bom/architecture.js";
 import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
@@ -58,28 +57,5 @@ describe("management cluster card titles", () => {
     [["mc1", "mc3", "mc4"], "mc1 and 2 more"]
   ])("abbreviates %j as %s", (ids, title) => {
     expect(formatClusterCardTitle({ids})).toBe(title);
-  });
-});
-
-describe("blast radius of a region failure", () => {
-  test("is only the failed region's clusters in a regional layout", () => {
-    const blastRadius = findRegionBlastRadius("eu", plan(xl, onprem), onprem);
-    expect(blastRadius).toMatchObject({down: 600, unmanaged: 0, dependentRegions: [], losesGlobalTier: false});
-    expect(blastRadius?.share).toBeCloseTo(1 / 3);
-  });
-
-  test("includes every region if the failed region hosts a centralized layout's management clusters", () => {
-    expect(findRegionBlastRadius("us-west", plan({...xl, layout: "multi"}, onprem), onprem)).toMatchObject({
-      down: 600,
-      unmanaged: 1_200,
-      share: 1,
-      dependentRegions: ["us-east", "eu"],
-      losesMetricsHistory: true,
-      losesGlobalTier: true
-    });
-  });
-
-  test("is undefined for an unknown region", () => {
-    expect(findRegionBlastRadius("apac", plan(xl, onprem), onprem)).toBeUndefined();
   });
 });

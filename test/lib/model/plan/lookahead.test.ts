@@ -8,7 +8,6 @@ import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {formatScenarioQuery, parseScenarioQuery} from "../../../../src/lib/inputs/scenario/link.js";
 import {createSizingContext} from "../../../../src/lib/model/base/context.js";
-import {findManagementClusterCountBreakpoints} from "../../../../src/lib/model/plan/design-zones.js";
 import type {Plan} from "../../../../src/lib/model/plan/plan.js";
 import {runsReceive} from "../../../../src/lib/model/tiers/observability/thanos-receive.js";
 import {generateConfigFiles} from "../../../../src/operations/config/files.js";
@@ -66,18 +65,6 @@ describe("a region that gets a management cluster within the horizon", () => {
     const planned = forecast({...ofSize(479), ...even, ...changes});
     expect(countByRegion(planned.current)).toEqual([1, 0, 0]);
     expect(countMoves(planned)).toBeGreaterThan(0);
-  });
-
-  test("moves the slider's marks", () => {
-    const input = {...ofSize(100), ...even};
-    const zones = findManagementClusterCountBreakpoints(
-      input,
-      {...ofSize(100), classes: []},
-      "linked-clusters",
-      {min: 10, max: 900, step: 10},
-      catalog
-    );
-    expect(zones.map(({from}) => from)).toEqual([10, 470, 700]);
   });
 });
 
