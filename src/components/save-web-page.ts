@@ -1,15 +1,13 @@
 // Saves the plan on screen as one HTML file. This module and the template load only when the user saves.
 
 import {FileAttachment} from "observablehq:stdlib";
-import {buildDecisionMemo} from "../lib/analyses/compare/memo.js";
-import {getDisplayCurrency} from "../lib/common/text/currency.js";
 import {getErrorMessage} from "../lib/common/text/parse.js";
 import {completeScenario} from "../lib/inputs/scenario/scenario.js";
 import {formatOptionsSection} from "../lib/outputs/web-page/options.js";
 import {describeIncludedPrices, formatWebPage} from "../lib/outputs/web-page/page.js";
 import {downloadFile, formatDownloadFileName} from "./files.js";
 import {reportActionFailure} from "./load-failure.js";
-import {planOptions} from "./memo/compared-plans.js";
+import {listOptionColumns, loadSheet} from "./sheet/columns.js";
 import {loadPricesAndComputePlan} from "./state/live-plan.js";
 import {recordWorkbook} from "./state/results.js";
 import {readSavedPriceBook} from "./state/storage.js";
@@ -22,21 +20,19 @@ export async function saveWebPage(store: ScenarioStore): Promise<void> {
   store.settle();
   store.notify("Preparing the web page…");
   try {
-    const [template, {bomPlan, catalog}, forecast, {risk}, {input, comparison}, compared] = await Promise.all([
+    const [template, {bomPlan, catalog}, forecast, {risk}, {input, comparison}, sheet] = await Promise.all([
       FileAttachment("../data/web-page.json").json(),
       loadPricesAndComputePlan(store.catalog, store.value),
       ask("forecast", store.value, {channel: "web-page"}),
       ask("caveats", store.value, {channel: "web-page"}),
       recordWorkbook(store, "web-page"),
-      store.options.length ? planOptions(store, store.catalog) : undefined
+      store.sheet && loadSheet(store, listOptionColumns(store), "web-page")
     ]);
     const {ownBook} = bomPlan.inputs;
     const text = ownBook && readSavedPriceBook(ownBook);
-    // The baseline is in the file only if its table shows it.
-    const memo = compared && buildDecisionMemo(compared.plans, store.catalog, new Date(), compared.selected);
-    const options = memo ? formatOptionsSection(memo, getDisplayCurrency(input), catalog) : "";
+    const options = sheet ? formatOptionsSection(sheet) : "";
     const plan = {
-      query: joinQuery(input, memo ? comparison : "", store.catalog),
+      query: joinQuery(input, sheet ? comparison : "", store.catalog),
       book: text ? {name: ownBook, text} : undefined
     };
 
@@ -45,7 +41,7 @@ export async function saveWebPage(store: ScenarioStore): Promise<void> {
       name,
       formatWebPage(template, plan, {bomPlan, catalog, forecast, risk, options, today: getTodayIsoDate()})
     );
-    const others = memo ? [store.baseline, ...store.options.map((option) => option.input)] : [];
+    const others = sheet ? [store.baseline, ...sheet.columns.map((column) => column.input)] : [];
     const scenarios = [bomPlan.inputs, ...others.map((other) => completeScenario(other, store.catalog))];
     store.notify(`Saved as ${name}. ${describeIncludedPrices(scenarios, plan) || "It opens without a network."}`);
   } catch (error) {

@@ -1,6 +1,7 @@
 // Assembles a page's scenario inputs, and connects them to the URL, the keyboard and the printed page.
 
 import {listScenarioSettingsForPrintout} from "../lib/analyses/compare/assumptions.js";
+import {parseSheet} from "../lib/analyses/compare/sheet/stored.js";
 import {formatMemo, parseMemo} from "../lib/analyses/compare/workbook.js";
 import {describeKeptCount, describeLostRecord} from "../lib/analyses/saved/count-notices.js";
 import {priceBookLabels} from "../lib/inputs/catalog/price-books.js";
@@ -21,6 +22,7 @@ import {loadLocator} from "./places.js";
 import {listenForPrinting} from "./print.js";
 import {createSettingsDrawer} from "./scenario/drawer.js";
 import {createFileMenu} from "./scenario/file-menu.js";
+import {followOptions} from "./scenario/follow-options.js";
 import {createPrintedWhatIf} from "./scenario/plan-state.js";
 import {createRail} from "./scenario/rail.js";
 import {loadPlan, openLinkedPlan, reportChanges} from "./scenario/saved-plan.js";
@@ -50,19 +52,24 @@ export function createScenarioInput<Value = ScenarioInput>(
   toValue = (input: ScenarioInput) => input as Value
 ): HTMLElement & {value: Value} {
   const fallback = readSitePlan(catalog) ?? example;
-  const opened = readScenarioFromUrl(catalog, fallback);
+  const linked = readScenarioFromUrl(catalog, fallback);
+  const first = previewPlan(linked.input, catalog);
+  const read = linked.sheet
+    ? parseSheet(linked.sheet, first, {catalog, today: getTodayIsoDate(), books: []})
+    : undefined;
+  const opened = {...linked, problems: [...linked.problems, ...(read?.problems ?? [])]};
   // The prices download while the rail is built. If that fails, the plan's cell reports the error.
   fetchPriceBook(resolvePriceBookId(opened.input)).catch(() => {});
 
-  const first = previewPlan(opened.input, catalog);
   const store = new ScenarioStore(
     catalog,
     first,
     opened.baseline === opened.input ? first : previewPlan(opened.baseline, catalog),
-    opened.options,
+    read?.sheet,
     parseMemo(readQuery())
   );
   resumeTabHistory(store);
+  followOptions(store);
   const drawer = createSettingsDrawer(store);
   const linkProblems = el("div", {class: "link-message", role: "alert"});
   const savedChanges = el("div", {class: "saved-message", role: "status"});
@@ -130,8 +137,8 @@ export function createScenarioInput<Value = ScenarioInput>(
     }
   }
 
-  // The cells wait while the regions get their locations, and an earlier release's plan its management clusters.
-  let isOpen = !opened.earlierRelease && !store.needsLocator;
+  // The cells wait while the regions get their locations, and an earlier release's plan its management clusters and options.
+  let isOpen = !opened.earlierRelease && !opened.copies.length && !store.needsLocator;
   const notifyCells = () => root.dispatchEvent(new Event("input", {bubbles: true}));
   store.on("change", async () => {
     const {value} = store;
@@ -183,7 +190,8 @@ export function createScenarioInput<Value = ScenarioInput>(
       if (opened.earlierRelease)
         store.notify(`${EARLIER_RELEASE_NOTICE} ${describeKeptCount(first, store.value)}`.trim());
       // Updating the URL keeps the next page from repeating the notice. It would also drop what could not be read.
-      if (!linkProblems.hasChildNodes() && (opened.earlierRelease || hasLinkedPlan(readQuery()))) updateAddress(store);
+      if (!linkProblems.hasChildNodes() && (opened.earlierRelease || store.sheet || hasLinkedPlan(readQuery())))
+        updateAddress(store);
     }
     if (saved) reportChanges(store, saved, showChanges);
     reportLostRecord(opened);

@@ -1,5 +1,6 @@
 // Asks the workers for the cost of the same fleet under other terms: list prices, commitments and other providers.
 
+import {applyOption} from "../../lib/analyses/compare/sheet/sheet.js";
 import {listHostingChoices} from "../../lib/analyses/designs/candidates/providers.js";
 import type {CostForecast} from "../../lib/analyses/growth/annual-cost.js";
 import {isHardwareAsset} from "../../lib/analyses/growth/prepayments.js";
@@ -10,6 +11,7 @@ import {resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
 import {addMonths} from "../../lib/model/base/forecast-dates.js";
 import type {HostingOption, HostingTable} from "../../lib/outputs/hosting.js";
 import {getScenarioStore, isCurrentScenario} from "../page-scenario.js";
+import {getSheet, resolveVariant} from "../state/options.js";
 import {loadAllPriceBooks, loadCatalogWithPrices} from "../state/prices.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {ask} from "../workers/ask.js";
@@ -61,13 +63,9 @@ export async function forecastCostPerCommitmentTerm(
 }
 
 /** Resolves to the hypervisor license price in USD that reverses a table's verdict, or `undefined` if none does. */
-export async function requestBreakEvenPrice(
-  table: HostingTable,
-  input: ScenarioInput,
-  channel = ""
-): Promise<number | undefined> {
-  const args = (await import("../../lib/outputs/hosting.js")).findBreakEvenRivals(table);
-  return args && ask("breakEven", input, {args, channel});
+export async function requestBreakEvenPrice(table: HostingTable, channel = ""): Promise<number | undefined> {
+  const [cheaper, other] = (await import("../../lib/outputs/hosting.js")).findBreakEvenRivals(table) ?? [];
+  return cheaper && other && ask("breakEven", cheaper, {args: [other], channel});
 }
 
 /**
@@ -79,17 +77,16 @@ export async function forecastCostPerProvider(
   input: ScenarioInput,
   channel = ""
 ): Promise<HostingOption[]> {
-  const [books, {baseline}] = await Promise.all([loadAllPriceBooks(tables, input), getScenarioStore()]);
+  const [books, store] = await Promise.all([loadAllPriceBooks(tables, input), getScenarioStore()]);
   if (!isCurrentScenario(input)) return [];
 
-  const requests = listHostingChoices(input, books, tables, baseline).map(async (choice, index) => {
+  const requests = listHostingChoices(input, books, tables).map(async (choice, index) => {
+    // Each place has its own discount, price book and pools, which the sheet keeps.
     const isCurrent = !Object.keys(choice.changes).length;
-    const cost = await ask(
-      "hosting",
-      {...input, ...choice.changes},
-      {channel: channel + index, isDisposable: !channel}
-    );
-    return cost ? [{...choice, ...cost, isCurrent}] : [];
+    const {sheet, option} = resolveVariant(store, {optionId: getSheet(store).selected, changes: choice.changes});
+    const moved = isCurrent ? input : applyOption(sheet, option).input;
+    const cost = await ask("hosting", moved, {channel: channel + index, isDisposable: !channel});
+    return cost ? [{...choice, ...cost, isCurrent, input: moved}] : [];
   });
   const rows = (await Promise.all(requests)).flat();
 

@@ -15,7 +15,7 @@ import {getLiveFleet} from "./live-fleet.js";
 /** Renders the amortized monthly cost items that differ between the options, each with its formula. */
 export function renderLayoutCostDifferenceTable(result: BackgroundCalculationResult<OptionList>): HTMLElement {
   const {input, catalog, currency, value} = result;
-  const shown = value.rows.filter(hasPrice);
+  const shown = value.defaults.filter(hasPrice);
   const options = shown.map((row) => {
     const bomPlan = getLiveFleet(result).planBom(row.changes);
     return {
@@ -57,7 +57,7 @@ export function renderLayoutCostDifferenceTable(result: BackgroundCalculationRes
   }));
   const total = {Item: "Total", ...Object.fromEntries(columns.map((column) => [column.name, column.total]))};
   const caption =
-    "Amortized monthly cost of each layout's BOM. Unlike the monthly costs above, it includes hardware depreciation and prepaid commitments.";
+    "Amortized monthly cost of each layout's BOM. It includes hardware depreciation and prepaid commitments.";
   return dimElementWhenStale(renderTable(caption, rows, {initialRows: 30, total}), isCurrentScenario(input));
 }
 

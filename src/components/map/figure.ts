@@ -1,45 +1,32 @@
-// Keeps the map up to date with the sliders, the selected region and the previewed layout. The page's cell draws it.
+// Keeps the map up to date with the sliders and the selected region. The page's cell draws it.
 
 import {least} from "d3-array";
 import {describePlacement} from "../../lib/analyses/designs/headline.js";
-import type {Option} from "../../lib/analyses/designs/options/rows.js";
 import {buildScene, type Scene} from "../../lib/analyses/failure/scene.js";
 import {formatMs} from "../../lib/analyses/regions/round-trips.js";
 import {formatTruncatedList} from "../../lib/common/text/message-template.js";
 import {isMappable} from "../../lib/model/base/round-trips.js";
 import {createButton, el, setText} from "../dom.js";
 import {loadLand} from "../land.js";
-import {getLiveFleet} from "../layouts/live-fleet.js";
 import {reportLoadFailure} from "../load-failure.js";
 import {getScenarioStore, openFieldEditor} from "../page-scenario.js";
 import {loadPricesAndComputePlan} from "../state/live-plan.js";
 import {createMapActions, type Selection} from "./actions.js";
 import {overlaps} from "./labels.js";
 import {type DrawMap, layOutMap, type MapLayers} from "./layers.js";
-import {onPreview} from "./preview.js";
 
 /** A click this far from a circle still selects it. */
 const REACH_PX = 16;
 
-let announceDrawing: (draw: DrawMap) => void;
-
-/** Resolves to the function with which the page draws its map. */
-export const pageDrawing = new Promise<DrawMap>((resolve) => {
-  announceDrawing = resolve;
-});
-
 /** Fills a figure with the map. The figure is hidden while the fleet has fewer than two locations. */
 export async function showMap(figure: HTMLElement, draw: DrawMap): Promise<void> {
-  announceDrawing(draw);
   const store = await getScenarioStore();
   let selection: Selection = {name: "", showsFailure: false};
-  let previewed: Option | undefined;
   let layers: MapLayers | undefined;
   let drawnKey = "";
   let frame = 0;
 
   const canvas = el("div", "map-canvas");
-  const tag = el("span", {class: "tag screen-only", hidden: ""});
   const slowKey = el("span", "");
   const unlocated = el("span", "");
   const actions = createMapActions(select);
@@ -52,7 +39,7 @@ export async function showMap(figure: HTMLElement, draw: DrawMap): Promise<void>
   );
   const edit = createButton("Edit locations and round trips", () => openFieldEditor("regions"), "text-link");
   const caption = el("figcaption", "", el("div", "", keys, el("span", "", unlocated, edit)), actions.outcome);
-  figure.replaceChildren(actions.toolbar, el("div", "map-frame", canvas, tag), caption);
+  figure.replaceChildren(actions.toolbar, canvas, caption);
 
   function select(next: Selection): void {
     selection = next;
@@ -77,14 +64,9 @@ export async function showMap(figure: HTMLElement, draw: DrawMap): Promise<void>
     const size = {width: canvas.clientWidth, height: canvas.clientHeight};
     if (!live || !land || !size.width) return;
 
-    const {catalog} = live;
-    const bomPlan = previewed ? getLiveFleet(live).planBom(previewed.changes) : live.bomPlan;
+    const {bomPlan, catalog} = live;
     const scene = buildScene(bomPlan, catalog, selection.showsFailure ? selection.name : undefined);
     actions.show(live, selection);
-    tag.hidden = !previewed;
-    // The text is about the plan on screen. It keeps its room, so that no row moves under the pointer.
-    actions.outcome.style.visibility = previewed ? "hidden" : "";
-    setText(tag, previewed ? `Preview: ${previewed.name}` : "");
     setText(slowKey, `Over ${formatMs(scene.maxMs)}`);
     setText(unlocated, describeUnlocated(scene));
 
@@ -110,14 +92,7 @@ export async function showMap(figure: HTMLElement, draw: DrawMap): Promise<void>
   });
   canvas.addEventListener("pointermove", (event) => canvas.classList.toggle("over-region", findRegion(event) !== ""));
 
-  onPreview((layout) => {
-    const next = layout?.isCurrent ? undefined : layout;
-    if (next === previewed) return;
-    previewed = next;
-    schedule();
-  });
   store.on("change", () => {
-    previewed = undefined;
     figure.ariaBusy = "true";
     schedule();
   });
@@ -125,7 +100,7 @@ export async function showMap(figure: HTMLElement, draw: DrawMap): Promise<void>
   await update();
 }
 
-export const describeUnlocated = ({unlocated}: Scene): string =>
+const describeUnlocated = ({unlocated}: Scene): string =>
   unlocated.length ? `No location: ${formatTruncatedList(unlocated)}. ` : "";
 
 /** Gives the map one accessible name, so that its marks need none. */

@@ -24,6 +24,6 @@ export async function describeLicenseRisk(tables: Catalog, input: ScenarioInput,
     currency
   );
   const table = {...all, rows: hosting.listDefaultRows(all)};
-  const breakEven = hosting.describeBreakEven(await requestBreakEvenPrice(table, input, channel), table);
+  const breakEven = hosting.describeBreakEven(await requestBreakEvenPrice(table, channel), table);
   return breakEven && `${hosting.describeHostingVerdict(table)}. ${breakEven}`;
 }

@@ -1,8 +1,8 @@
 // Creates the memo's text boxes: the decision that it requests, and the rationale. In print, each is a paragraph.
 
 import {MAX_DECISION_RATIONALE_LENGTH} from "../../lib/analyses/compare/comparison.js";
-import type {MemoText} from "../../lib/analyses/compare/workbook.js";
-import {createButton, el} from "../dom.js";
+import {identifyDecision, isDecisionFor, type MemoText} from "../../lib/analyses/compare/workbook.js";
+import {createButton, el, setText} from "../dom.js";
 import {getScenarioStore} from "../page-scenario.js";
 import type {DecisionMemoState} from "./follow-memo.js";
 
@@ -13,31 +13,39 @@ export interface DecisionInput {
   readonly show: (state: DecisionMemoState | undefined) => void;
 }
 
-/** Creates the text box. It follows the plan until the user edits it, and their text then joins the workbook. */
+/**
+ * Creates the text box. It follows the plan until the user edits it, and their text then joins the workbook. That text
+ * is set aside while the plan calls for another request, because it would ask for the wrong amount.
+ */
 export function createDecisionInput(): DecisionInput {
   let suggested = "";
-  let edited = "";
+  let edited = {decision: "", decisionFor: ""};
 
   const box = el("textarea", {id: "decision", rows: "2", maxlength: String(MAX_DECISION_RATIONALE_LENGTH)});
   const restore = createButton("Restore the suggested text", restoreSuggestion, "text-link");
-  const note = el("small", "", "Your text does not follow changes to the plan. ", restore);
+  const note = el("small", "", restore);
+  const setAside = el("q", "");
+  const warning = el("small", "", "The plan has changed, so the memo does not use your text: ", setAside);
   const printed = el("p", "print-only");
-  const form = el("div", "screen-only", el("label", {for: box.id}, "Decision requested"), box, note);
+  const form = el("div", "screen-only", el("label", {for: box.id}, "Decision requested"), box, note, warning);
   const element = el("div", {class: "rationale decision", hidden: ""}, form, printed);
-  const getText = () => suggested && (edited || suggested);
+  const isEditUsed = () => isDecisionFor(edited, suggested);
+  const getText = () => suggested && (isEditUsed() ? edited.decision : suggested);
 
   function update(): void {
     element.hidden = !suggested;
-    note.hidden = !edited;
+    note.hidden = !isEditUsed();
+    warning.hidden = !edited.decision || isEditUsed();
+    setText(setAside, edited.decision);
     printed.replaceChildren(el("b", "", "Decision requested: "), getText());
   }
 
   async function commit(): Promise<void> {
-    (await getScenarioStore()).setMemo({decision: edited});
+    (await getScenarioStore()).setMemo(edited);
   }
 
   function restoreSuggestion(): void {
-    edited = "";
+    edited = {decision: "", decisionFor: ""};
     commit();
     box.focus();
   }
@@ -49,12 +57,13 @@ export function createDecisionInput(): DecisionInput {
   }
 
   box.addEventListener("input", () => {
-    edited = box.value.trim() && box.value !== suggested ? box.value : "";
+    const decision = box.value.trim() && box.value !== suggested ? box.value : "";
+    edited = {decision, decisionFor: decision && identifyDecision(suggested)};
     update();
   });
   box.addEventListener("change", commit);
-  followMemo(({decision}) => {
-    edited = decision;
+  followMemo(({decision, decisionFor}) => {
+    edited = {decision, decisionFor};
     box.value = getText();
     update();
   });

@@ -1,28 +1,25 @@
 // Renders the buttons that print and download the decision memo.
 
 import {describeAssumption, movesTco} from "../../lib/analyses/decision/assumptions/describe.js";
-import {applyChanges} from "../../lib/analyses/designs/candidates/settings.js";
-import {forecastGrowth} from "../../lib/analyses/growth/forecast.js";
-import {hasPrice} from "../../lib/outputs/layouts.js";
 import {buildDecisionMemoSpreadsheetRows, formatDecisionMemoCsv} from "../../lib/outputs/memo.js";
 import {createButton, el} from "../dom.js";
 import {createPlanDownloadButton} from "../download.js";
 import {createDownloadMenu} from "../files.js";
 import {getScenarioStore} from "../page-scenario.js";
 import {printCompletePage} from "../print.js";
+import {createSheetFiles, loadExportedSheet} from "../sheet/downloads.js";
+import {listLayoutColumns} from "../sheet/layout-columns.js";
 import {ask} from "../workers/ask.js";
 import {describeLicenseRisk} from "./break-even.js";
 import type {DecisionInput} from "./decision-input.js";
 import type {DecisionMemoState} from "./follow-memo.js";
 
 export function createMemoDownloadButtons(
-  {memo, forecast, showsLayouts}: DecisionMemoState,
+  {memo, forecast}: DecisionMemoState,
   rationale: {readonly value: string},
   decision: DecisionInput
 ): HTMLElement {
-  const {catalog, input} = forecast;
-  const loadLayouts = async () =>
-    showsLayouts ? ask("options", input, {args: ["short"], channel: "export"}) : undefined;
+  const {input} = forecast;
   const listExcludedCosts = async () => {
     const licenseRisk = await describeLicenseRisk((await getScenarioStore()).catalog, input, "export");
     return licenseRisk ? [...memo.excludedCosts, licenseRisk] : memo.excludedCosts;
@@ -33,24 +30,17 @@ export function createMemoDownloadButtons(
       .map((assumption) => describeAssumption(assumption, forecast.currency));
   const cells = async () =>
     buildDecisionMemoSpreadsheetRows(
-      {...memo, excludedCosts: await listExcludedCosts(), openFacts: await listOpenFacts()},
-      rationale.value,
-      catalog,
-      await ask("budget", input, {channel: "export"}),
-      decision.getText(),
-      await loadLayouts()
+      {...memo, excludedCosts: await listExcludedCosts()},
+      {
+        sheet: await loadExportedSheet(listLayoutColumns),
+        decision: decision.getText(),
+        rationale: rationale.value,
+        budget: await ask("budget", input, {channel: "export"}),
+        openFacts: await listOpenFacts()
+      }
     );
   const workbook = async () =>
     (await import("../../lib/outputs/workbooks.js")).buildSingleSheetWorkbook("Decision memo", await cells());
-  const listOptions = async () => {
-    const layouts = (await loadLayouts())?.rows.filter(hasPrice).map(({name, changes}) => {
-      const {bomPlan, plan, money} = forecastGrowth(applyChanges(input, changes), catalog, memo.date);
-      return {name, bomPlan, plan, catalog, money};
-    });
-    return layouts ?? memo.options;
-  };
-  const comparison = async () =>
-    (await import("../../lib/outputs/compare.js")).formatPlanComparisonCsv(await listOptions());
 
   const options = {source: forecast};
   return el(
@@ -60,7 +50,7 @@ export function createMemoDownloadButtons(
     createDownloadMenu(
       createPlanDownloadButton("Memo (Excel)", "memo", "xlsx", workbook, options),
       createPlanDownloadButton("Memo (CSV)", "memo", "csv", async () => formatDecisionMemoCsv(await cells()), options),
-      createPlanDownloadButton("Detailed comparison (CSV)", "comparison", "csv", comparison, options)
+      ...Object.values(createSheetFiles(listLayoutColumns, "options", "Options"))
     )
   );
 }

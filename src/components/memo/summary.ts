@@ -2,7 +2,6 @@
 
 import {formatMachineCount, sumBomLines} from "../../lib/analyses/bom/groups.js";
 import {sumApprovedUpfront} from "../../lib/analyses/compare/decision.js";
-import {summarizeSelectedPlan} from "../../lib/analyses/compare/memo.js";
 import {describeTcoParts} from "../../lib/analyses/growth/tco-caption.js";
 import {convertDollarAmountsInText, formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatLongDate} from "../../lib/common/text/dates.js";
@@ -12,11 +11,13 @@ import {formatApprovalDate} from "../../lib/inputs/scenario/approval.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {describeMonthlyCharges} from "../../lib/notices/headline.js";
 import {P90_NOTE} from "../../lib/notices/key-figures.js";
-import {describeWorkloadLicenses} from "../../lib/notices/workload-licenses.js";
+import {describeWorkloadLicenses, nameIncludedLicenses} from "../../lib/notices/workload-licenses.js";
+import {describeAlternative} from "../../lib/outputs/memo.js";
 import {awaitsUpfront, needsForecastForUpfront} from "../bom-table.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {renderLicenseNote} from "../license-note.js";
 import {isCurrentScenario} from "../page-scenario.js";
+import type {SheetState} from "../sheet/watch.js";
 import {renderSizedFor} from "../sized-for.js";
 import {
   type BackgroundCalculationResult,
@@ -38,18 +39,22 @@ export function renderMemoDocumentTitle({plan, catalog}: PlanRenderContext): HTM
   );
 }
 
-/** Renders the memo's summary: any warnings first, then the selected option and how the other options compare. */
-export function renderMemoSummary({memo, selected, forecast, isPreview}: DecisionMemoState): HTMLElement {
-  const {catalog, currency, input} = forecast;
+/** Renders the memo's summary: any warnings first, then the selected option and what it buys over the cheapest. */
+export function renderMemoSummary(
+  {memo, forecast, isPreview}: DecisionMemoState,
+  sheet: SheetState | undefined
+): HTMLElement {
+  const {currency, input} = forecast;
   const warnings = memo.warnings.map((text) => el("p", "finding", convertDollarAmountsInText(text, currency)));
-  const summary = summarizeSelectedPlan(memo.options, memo.fleet, catalog, memo.selected);
+  const alternative = sheet?.isComplete && sheet.input === input && describeAlternative(sheet);
 
   return dimElementWhenStale(
     el(
       "div",
       "",
       warnings,
-      el("p", selected.obstacle ? "finding" : "", summary, " ", renderSizedFor(forecast)),
+      el("p", memo.obstacle ? "finding" : "", memo.summary, " ", renderSizedFor(forecast)),
+      el("p", "memo-alternative", alternative),
       memo.guideGap && el("p", "", memo.guideGap)
     ),
     isCurrentScenario(input) && !isPreview
@@ -88,6 +93,8 @@ export function renderMemoKeyFigures(
       );
   const approval = renderApprovedAmount(live);
   const showsUpfront = !approval || (total.upfront > 0 && !awaitsUpfront(live, forecast));
+  const included = nameIncludedLicenses(plan);
+  const licenses = Math.round((state?.memo.workloadLicensesUsd ?? 0) * currency.rate);
   const monthlyNote = describeMonthlyCharges(plan);
   const figures = el(
     "dl",
@@ -110,10 +117,24 @@ export function renderMemoKeyFigures(
       keyFigure(
         money ? formatTcoLabel(money.months) : "TCO",
         formatUsd(money?.tco),
-        money && [`${describeTcoParts(money, currency)}. `, renderLicenseNote(plan)]
+        money && [
+          `${describeTcoParts(money, currency)}. `,
+          included && `Includes ${included}. `,
+          renderLicenseNote(plan)
+        ]
       ),
       isForecastCurrent
     ),
+    money &&
+      licenses > 0 &&
+      dimElementWhenStale(
+        keyFigure(
+          "Grand total",
+          formatAmount(Math.round(money.tco * currency.rate) + licenses),
+          `The TCO and ${formatAmount(licenses)} in workload cluster licenses`
+        ),
+        isForecastCurrent
+      ),
     dimElementWhenStale(keyFigure("P90 budget", formatUsd(budget?.value), P90_NOTE), budget?.input === input)
   );
   return dimUntilServerIsChosen(figures, live);

@@ -5,10 +5,10 @@ import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {describeClusterCountReason} from "../../lib/notices/summary.js";
 import {createApplyButton} from "../designs/apply-button.js";
 import {dimElementWhenStale, el} from "../dom.js";
-import type {OptionsResult} from "../layouts/table.js";
 import {isCurrentScenario} from "../page-scenario.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
 import {ask} from "../workers/ask.js";
+import type {OptionsResult} from "../workers/watch.js";
 
 /** Says why the plan has its number of management clusters. */
 export function renderLayoutReason({bomPlan, catalog, input}: PlanRenderContext): HTMLElement {

@@ -2,10 +2,10 @@
 
 import {sort} from "d3-array";
 import type {Risk} from "../../lib/analyses/decision/design-risks.js";
+import {isCoveredElsewhere, isWarning} from "../../lib/analyses/decision/risk-kinds.js";
 import type {OverviewPageDetails} from "../../lib/analyses/queries/overview-details.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {splitSentences} from "../../lib/common/text/format.js";
-import {noticeCodesDuplicatingForecastActions} from "../../lib/notices/sizing-notices.js";
 import {createButton, dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {openFieldEditor} from "../page-scenario.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
@@ -16,11 +16,6 @@ import {collapseWithShowAllButton} from "../table.js";
  * this number.
  */
 const MIN_VISIBLE_ENTRIES = 3;
-
-/** The IDs of the risks that the headline or the action plan already covers. */
-const coveredIds: readonly string[] = ["raised-by-limit", ...noticeCodesDuplicatingForecastActions];
-
-const isWarning = ({kind}: Risk): boolean => !["failover", "assumption", "note"].includes(kind);
 
 /** Renders the plan's ranked risks. Each entry's first sentence is its title. */
 export function renderPlanWarningsAndNotes({
@@ -48,7 +43,7 @@ export function renderPlanWarningsAndNotes({
       ? []
       : [{id: "failover", kind: "note", text: splitSentences(resilience)[0] ?? ""} as const])
   ];
-  const listed = risks.filter(({id}) => !coveredIds.includes(id));
+  const listed = risks.filter((risk) => !isCoveredElsewhere(risk));
   const entries = [
     ...listed.filter(({kind}) => kind !== "note"),
     ...notes,

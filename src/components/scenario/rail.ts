@@ -2,13 +2,12 @@
 
 import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
 import {createButton, el} from "../dom.js";
-import {addOption} from "../state/options.js";
-import {recordPlan} from "../state/results.js";
 import type {ScenarioStore} from "../state/store.js";
 import {yieldToNextPaint} from "../workers.js";
 import type {SettingsDrawer} from "./drawer.js";
 import {createFactRows} from "./fact-rows.js";
 import {createFleetSliders} from "./fleet-sliders.js";
+import {createOptionRow} from "./option-row.js";
 import {createOverridesRow} from "./override-list.js";
 import {createPlanStateCard} from "./plan-state.js";
 
@@ -19,7 +18,6 @@ export function createRail(store: ScenarioStore, drawer: SettingsDrawer): HTMLEl
   const planFleet = () => openFleetDialog(store);
   // During a what-if, the card has other buttons.
   const start = createButton("Plan your fleet", planFleet, "text-link site-only");
-  const save = createButton("Save for comparison", () => saveForComparison(store), "text-link site-only");
   const fold = createButton(
     "Fleet and settings",
     () => {
@@ -40,14 +38,14 @@ export function createRail(store: ScenarioStore, drawer: SettingsDrawer): HTMLEl
   store.on("settle", yieldToNextPaint);
   show();
 
-  const links = el("div", "row rail-links", drawer.toggle, start, save);
+  const links = el("div", "row rail-links", drawer.toggle, start);
   return el(
     "div",
     "rail",
     createPlanStateCard(store, planFleet),
     sliders.elements,
     fold,
-    el("div", "rail-facts", facts.elements, createOverridesRow(store), links),
+    el("div", "rail-facts", facts.elements, createOptionRow(store), createOverridesRow(store), links),
     drawer.element
   );
 }
@@ -56,9 +54,4 @@ async function openFleetDialog(store: ScenarioStore): Promise<void> {
   const module = await import("./fleet-dialog.js").catch(() => undefined);
   if (module) module.openFleetDialog(store);
   else store.notify("The questions could not be loaded. Check your connection, and then try again.");
-}
-
-async function saveForComparison(store: ScenarioStore): Promise<void> {
-  const input = await recordPlan(store.value, store.catalog, "comparison");
-  addOption(store, {input, name: ""}, "Saved as an option in the decision memo, where you can rename it.");
 }

@@ -56,7 +56,6 @@ export async function compareWithSaved(
 /** The saved hardware is the user's plan, and not a what-if, so it also replaces an equal baseline. */
 function keepHardware(store: ScenarioStore, lock: ScenarioInput): void {
   const message = "The saved hardware is locked.";
-  const locked = store.preview(lock);
-  if (locked && !store.differsFromBaseline) store.replace(locked, message, {baseline: locked});
-  else store.set(lock, message);
+  if (store.differsFromBaseline) store.set(lock, message);
+  else store.adopt(lock, message);
 }

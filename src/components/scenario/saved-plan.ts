@@ -1,5 +1,9 @@
 // Opens a saved plan on the page, and reports what has changed since it was saved.
 
+import {editSheet} from "../../lib/analyses/compare/sheet/edit.js";
+import type {SavedCopy} from "../../lib/analyses/compare/sheet/migrate.js";
+import type {Sheet} from "../../lib/analyses/compare/sheet/sheet.js";
+import {parseSheet} from "../../lib/analyses/compare/sheet/stored.js";
 import {parseComparison, parseMemo} from "../../lib/analyses/compare/workbook.js";
 import {describeKeptCount} from "../../lib/analyses/saved/count-notices.js";
 import {isSameData} from "../../lib/common/engine/memoize-by-value.js";
@@ -13,6 +17,7 @@ import {resolveFleetSize} from "../../lib/model/plan/prepare.js";
 import {readQuery} from "../state/address.js";
 import {loadPricesAndComputePlan} from "../state/live-plan.js";
 import {openPlan} from "../state/open-plan.js";
+import {previewPlan} from "../state/preview-plan.js";
 import {rememberResult} from "../state/results.js";
 import type {ScenarioStore} from "../state/store.js";
 import {getTodayIsoDate} from "../state/today.js";
@@ -20,10 +25,32 @@ import {type ParsedScenarioUrl, writeWorkbookToUrl} from "../state/url.js";
 import {ask} from "../workers/ask.js";
 
 /**
- * Gives the scenario and the baseline of the page's link their saved management clusters, and returns the scenario's
- * saved result. If that fails, they stay as they are, and the page's cells report the cause.
+ * Gives the scenario and the baseline of the page's link their saved management clusters and their options, and
+ * returns the scenario's saved result. If that fails, they stay as they are, and the page's cells report the cause.
  */
 export async function openLinkedPlan(
+  store: ScenarioStore,
+  linked: ParsedScenarioUrl
+): Promise<UnsealedResult | undefined> {
+  const result = await keepLinkedClusters(store, linked);
+  const sheet = await migrateOptions(store, store.value, store.baseline, linked.copies);
+  if (sheet) store.reopen(store.value, store.baseline, sheet);
+  return result;
+}
+
+/** Resolves to the sheet of an earlier release's options. Its code loads only if there are any. */
+async function migrateOptions(
+  store: ScenarioStore,
+  plan: ScenarioInput,
+  baseline: ScenarioInput,
+  copies: readonly SavedCopy[]
+): Promise<Sheet | undefined> {
+  return copies.length
+    ? (await import("../state/saved-copies.js")).openCopies(store, plan, baseline, copies)
+    : undefined;
+}
+
+async function keepLinkedClusters(
   store: ScenarioStore,
   {input, baseline}: ParsedScenarioUrl
 ): Promise<UnsealedResult | undefined> {
@@ -46,7 +73,7 @@ export async function openLinkedPlan(
 
 /**
  * Opens a file or a stored plan, and returns the problems of its baseline and options. If it has no options, those of the
- * workbook stay, so that files can be compared.
+ * workbook stay, and follow its plan.
  */
 export async function loadPlan(
   store: ScenarioStore,
@@ -56,22 +83,26 @@ export async function loadPlan(
 ): Promise<string[]> {
   const {catalog} = store;
   const saved = markUnrecorded({...parsed, input: resolveFleetSize(parsed.input, catalog, getTodayIsoDate())}, catalog);
-  const {baseline, options, problems} = parseComparison(parsed.comparison ?? "", catalog);
+  const {baseline, sheet: text, copies, problems} = parseComparison(parsed.comparison ?? "", catalog);
   const open = (plan: ScenarioInput) => openPlan(plan, catalog).catch(() => ({input: plan, result: undefined}));
   const {input, result} = await open(saved);
   const other = baseline && (await open(baseline));
   const release = parsed.earlierRelease && (await describeRelease(input, parsed.earlierRelease, catalog));
+  const read = text ? parseSheet(text, previewPlan(saved, catalog), store.sheetContext) : undefined;
+  const sheet = read?.sheet
+    ? editSheet(read.sheet, input, store.sheetContext, {isOwn: true})
+    : await migrateOptions(store, input, other?.input ?? input, copies);
 
   store.replace(input, [message, release, describeKeptCount(saved, input)].filter(Boolean).join(" "), {
     baseline: other?.input ?? input,
     memo: parseMemo(parsed.comparison ?? ""),
-    ...(options.length > 0 && {options})
+    sheet
   });
   if (other?.result) rememberResult(store.baseline, other.result);
   if (result) rememberResult(store.value, result);
   writeWorkbookToUrl(store);
   if (result) reportChanges(store, result, show);
-  return problems;
+  return [...problems, ...(read?.problems ?? [])];
 }
 
 /** Costs are left out if the prices cannot be loaded. */

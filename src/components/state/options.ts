@@ -1,31 +1,87 @@
-// Edits the workbook's list of options.
+// Adds, selects and removes the workbook's options.
 
 import {MAX_OPTIONS} from "../../lib/analyses/compare/comparison.js";
-import {getScenarioKey} from "../../lib/analyses/compare/scenario-key.js";
-import type {SavedOption} from "../../lib/analyses/compare/workbook.js";
-import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import {
+  type Addition,
+  addVariant,
+  keepWhatIf,
+  removeOption,
+  resetSheet,
+  undoSharedEdits
+} from "../../lib/analyses/compare/sheet/options.js";
+import {
+  applyOption,
+  createSheet,
+  findOption,
+  type Sheet,
+  selectOption
+} from "../../lib/analyses/compare/sheet/sheet.js";
+import {applyChanges} from "../../lib/analyses/designs/candidates/settings.js";
+import {memoize} from "../../lib/common/engine/memoize.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {omitFieldsWithNoEffect} from "../../lib/inputs/scenario/scenario.js";
 import type {ScenarioStore} from "./store.js";
-import {getTodayIsoDate} from "./today.js";
 
-export const isSamePlan = (a: ScenarioInput, b: ScenarioInput, catalog: Catalog): boolean =>
-  getScenarioKey(a, catalog, getTodayIsoDate()) === getScenarioKey(b, catalog, getTodayIsoDate());
+const getOwnSheet = memoize(createSheet);
 
-/** Adds an option, or says why it was not added. */
-export function addOption(store: ScenarioStore, option: SavedOption, message = ""): void {
-  const {options, catalog} = store;
-  const isListed = options.some(
-    ({input, place}) => place === option.place && (place || isSamePlan(input, option.input, catalog))
-  );
-  if (isListed) store.notify("This plan is already an option in the decision memo.");
-  else if (options.length < MAX_OPTIONS) store.setOptions([...options, option], message);
-  else store.notify(`The decision memo already has ${MAX_OPTIONS} options. Remove one there to add another.`);
+/** Returns the workbook's sheet, or one with the plan on screen as its only option. */
+export const getSheet = ({sheet, value}: ScenarioStore): Sheet => sheet ?? getOwnSheet(value);
+
+/** An option, or a variant of it that is only suggested so far. */
+export interface Variant {
+  readonly optionId: number;
+  /** The settings that turn the option into the suggestion. */
+  readonly changes?: ScenarioInput | undefined;
+  readonly name?: string | undefined;
 }
 
-/** Replaces an option, or removes it if there is no `next`. */
-export function replaceOption(store: ScenarioStore, option: SavedOption, next?: SavedOption, message = ""): void {
-  store.setOptions(
-    store.options.flatMap((other) => (other === option ? (next ?? []) : other)),
-    message
-  );
+/** Returns the option that a variant is, and the sheet that has it. The option with its ID must exist. */
+export function resolveVariant(
+  store: ScenarioStore,
+  {optionId, changes, name}: Variant,
+  sheet = getSheet(store)
+): Addition {
+  const option = findOption(sheet, optionId) as Addition["option"];
+  if (!changes) return {sheet, option};
+
+  const after = omitFieldsWithNoEffect(applyChanges(applyOption(sheet, option).input, changes));
+  return addVariant(sheet, optionId, after, store.sheetContext, name);
+}
+
+/** Stores a sheet with one more option, or says why it cannot. Returns whether it did. */
+export function storeAddition(store: ScenarioStore, sheet: Sheet, message: string): boolean {
+  const isFull = sheet.options.length > Math.max(MAX_OPTIONS, getSheet(store).options.length);
+  if (isFull) store.notify(`You already have ${MAX_OPTIONS} options. Remove one to add another.`);
+  else store.setSheet(sheet, message);
+  return !isFull;
+}
+
+/** Makes a variant the plan on screen. */
+export function useVariant(store: ScenarioStore, variant: Variant, message: string): void {
+  const {sheet, option} = resolveVariant(store, variant);
+  storeAddition(store, selectOption(sheet, option.id), message);
+}
+
+/** Returns the plan that the what-if is a change of: the selected option without the edits that all options have had. */
+export const getPlanBeforeWhatIf = (store: ScenarioStore): ScenarioInput =>
+  undoSharedEdits(getSheet(store), store.baseline, store.sheetContext);
+
+export function keepWhatIfAsOption(store: ScenarioStore, name: string): boolean {
+  const {sheet} = keepWhatIf(getSheet(store), getPlanBeforeWhatIf(store), store.sheetContext, name);
+  return storeAddition(store, sheet, `Added ${name}. It is now the plan on screen.`);
+}
+
+/** If the baseline was taken from the option, it keeps its fleet and prices, and takes the selected option's choices. */
+export function deleteOption(store: ScenarioStore, id: number, name: string): void {
+  const before = getSheet(store);
+  const sheet = removeOption(before, id);
+  if (!sheet) {
+    store.notify(`${name} cannot be removed, because no other option applies to this fleet.`);
+    return;
+  }
+
+  const reset = id === before.baseline && resetSheet(before, store.baseline, store.sheetContext);
+  const moved = reset && applyOption(reset, findOption(reset, sheet.selected));
+  const baseline = moved && (moved.problem ? applyOption(sheet).input : moved.input);
+  store.setSheet(sheet, `Removed ${name}.`, baseline || store.baseline);
 }

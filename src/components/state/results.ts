@@ -36,12 +36,12 @@ export async function recordPlan(input: ScenarioInput, tables: Catalog, channel:
 
 /** Returns what a link or a file holds: the recorded scenario, and the parameters of its baseline and options. */
 export async function recordWorkbook(
-  {value, baseline, options, catalog, differsFromBaseline}: ScenarioStore,
+  {value, baseline, sheet, catalog, differsFromBaseline}: ScenarioStore,
   channel: string
 ): Promise<{input: ScenarioInput; comparison: string}> {
   const input = await recordPlan(value, catalog, channel);
   const other = differsFromBaseline ? await recordPlan(baseline, catalog, channel) : undefined;
-  return {input, comparison: formatComparison({baseline: other, options}, catalog)};
+  return {input, comparison: formatComparison({baseline: other, sheet}, catalog)};
 }
 
 /** Returns a scenario with its start month and a result. */

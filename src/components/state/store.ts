@@ -1,8 +1,12 @@
 // Holds the workbook and its undo history. The inputs write to it, and the page's cells read from it.
 
-import type {MemoText, SavedOption, Workbook} from "../../lib/analyses/compare/workbook.js";
-import {formatMemo, formatOptions, NO_MEMO} from "../../lib/analyses/compare/workbook.js";
+import {listChangedCells, toCells} from "../../lib/analyses/compare/sheet/cells.js";
+import {assignPlan, type EditKind, editSheet} from "../../lib/analyses/compare/sheet/edit.js";
+import {identifyPlan, resetSheet} from "../../lib/analyses/compare/sheet/options.js";
+import {applyOption, type Sheet, type SheetContext} from "../../lib/analyses/compare/sheet/sheet.js";
+import {formatMemo, type MemoText, NO_MEMO, type Workbook} from "../../lib/analyses/compare/workbook.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
+import type {PriceBook} from "../../lib/inputs/catalog/price-books.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ClusterProfile} from "../../lib/inputs/scenario/field-kinds.js";
 import {type ScenarioInput, scenarioFields} from "../../lib/inputs/scenario/fields.js";
@@ -13,7 +17,7 @@ import {findOverrideProblem} from "../../lib/inputs/scenario/overrides/validate.
 import {validateFieldValue} from "../../lib/inputs/scenario/parse.js";
 import {dropPodsOverride, PODS_OVERRIDE_ID} from "../../lib/inputs/scenario/pods-per-machine.js";
 import {needsGazetteer, needsLookup} from "../../lib/inputs/scenario/region-places.js";
-import {keepPlaces} from "../../lib/inputs/scenario/rename-regions.js";
+import {keepPlaces, listRenames} from "../../lib/inputs/scenario/rename-regions.js";
 import {findResult, omitResult} from "../../lib/inputs/scenario/saved-result.js";
 import {type ScaleTierPreset, scaleTierPresets} from "../../lib/inputs/scenario/scale-tiers.js";
 import {
@@ -28,7 +32,7 @@ import type {ControlChoice, KeptValues} from "./kept-values.js";
 import {findKeptValues, keepValues} from "./kept-values.js";
 import type {Locator} from "./locator.js";
 import {type EnteredFleet, ProfileMix} from "./profile-mix.js";
-import {findSetupChanges, listNewNames} from "./setup.js";
+import {findSetupChanges, keepsPlaces, listNewNames} from "./setup.js";
 import {getTodayIsoDate} from "./today.js";
 
 export type {ScenarioChanges};
@@ -49,7 +53,8 @@ export interface UndoHistory {
 
 interface Replacements {
   readonly baseline?: ScenarioChanges;
-  readonly options?: readonly SavedOption[];
+  /** The sheet whose selected option the new plan is. Without it, the current options follow that plan. */
+  readonly sheet?: Sheet | undefined;
   readonly memo?: MemoText;
 }
 
@@ -62,7 +67,10 @@ interface StoreEvents {
   settle: () => void;
   /** @param isAnswer whether the plan and its baseline both learned a fact, so that neither is another plan */
   baseline: (isAnswer?: boolean) => void;
-  options: () => void;
+  /** Fires when the sheet changes. While there is one, that includes every change of the scenario. */
+  sheet: () => void;
+  /** Fires after the message of an edit that the user made while there is a sheet. */
+  filed: (before: Sheet, message: string) => void;
   memo: () => void;
   /** Fires once any change of the workbook is in the undo history. */
   commit: () => void;
@@ -82,7 +90,9 @@ const MAX_UNDO_STEPS = 200;
 /** Formats a scenario as a URL query. It is memoized because each step of a slider drag formats the same baseline. */
 const formatQueryCached = memoize((input: ScenarioInput, catalog: Catalog) => formatScenarioQuery(input, catalog));
 
-/** Stores the scenario, its baseline, the options, the memo's text and the undo history, and notifies listeners when they change. */
+const hasSameCells = (a: ScenarioInput, b: ScenarioInput): boolean => !listChangedCells(toCells(a), toCells(b)).length;
+
+/** Stores the scenario, its baseline, the sheet, the memo's text and the undo history, and notifies listeners when they change. */
 export class ScenarioStore {
   readonly catalog: Catalog;
   #state: UndoStep;
@@ -90,6 +100,7 @@ export class ScenarioStore {
   readonly #mix: ProfileMix;
   #isSettled = true;
   #locator: Locator | undefined;
+  #books: readonly PriceBook[] = [];
   /** The workbook before a rename that only the gazetteer can tell from a move. */
   #beforeRename: Workbook | undefined;
   /** Runs only during a drag. */
@@ -104,12 +115,12 @@ export class ScenarioStore {
     catalog: Catalog,
     value: ScenarioInput,
     baseline = value,
-    options: readonly SavedOption[] = [],
+    sheet: Sheet | undefined = undefined,
     memo = NO_MEMO
   ) {
     this.catalog = catalog;
     this.#mix = new ProfileMix(catalog);
-    this.#state = {value, baseline, options, memo, kept: {}, entered: this.#mix.follow(value, baseline), link: 0};
+    this.#state = {value, baseline, sheet, memo, kept: {}, entered: this.#mix.follow(value, baseline), link: 0};
     this.#committed = this.#state;
   }
 
@@ -121,8 +132,12 @@ export class ScenarioStore {
     return this.#state.baseline;
   }
 
-  get options(): readonly SavedOption[] {
-    return this.#state.options;
+  get sheet(): Sheet | undefined {
+    return this.#state.sheet;
+  }
+
+  get sheetContext(): SheetContext {
+    return {catalog: this.catalog, today: getTodayIsoDate(), books: this.#books};
   }
 
   /** Returns the scenario before the last change, or before the one that is under way. */
@@ -188,13 +203,22 @@ export class ScenarioStore {
     if (!this.#locator && listNewNames(this.value, edited).some(isLookedUp)) this.#beforeRename ??= this.#state;
     const {value, baseline} = this.#applySetup(this.#state, edited);
     const kept = choice && keepValues(this.#state.kept, choice, changes, this.value, value);
-    this.#edit({value, ...(baseline && {baseline}), ...(kept && {kept})}, message);
+    this.#editPlan({value, ...(baseline && {baseline}), ...(kept && {kept})}, message);
   }
 
   /** Changes some settings and keeps the rest, but never changes the baseline. */
   tryOut(changes: ScenarioChanges, message = ""): void {
     const value = this.#accept(this.#merge(changes));
-    if (value) this.#edit({value}, message);
+    if (value) this.#editPlan({value}, message);
+  }
+
+  /** Changes the selected option alone, and makes it the baseline. Use it for an approval or for kept hardware. */
+  adopt(changes: ScenarioChanges, message: string): void {
+    const edited = this.#accept({...this.value, ...changes});
+    if (!edited) return;
+
+    const {value, sheet} = this.#file(edited, {isOwn: true});
+    this.#edit({value, baseline: value, sheet: sheet && {...sheet, baseline: sheet.selected}, kept: {}}, message);
   }
 
   /** Like `set()`, but returns an error message for the caller to display, or "" on success. */
@@ -210,7 +234,8 @@ export class ScenarioStore {
     if (problem) return problem;
 
     const {input: other} = this.#check(this.#merge(toBaseline, this.baseline));
-    this.#edit({value, baseline: this.#differ(other, value) ? other : value}, "", true);
+    const filed = this.#file(value);
+    this.#edit({...filed, baseline: this.#differ(other, filed.value) ? other : filed.value}, "", true);
     return "";
   }
 
@@ -267,21 +292,18 @@ export class ScenarioStore {
   }
 
   /**
-   * Replaces the whole scenario, and any other parts of the workbook, in one undo step. If `message` is given, it is shown
-   * with an Undo button.
+   * Replaces the whole scenario, and any other parts of the workbook, in one undo step. It takes the place of the
+   * baseline's option. If `message` is given, it is shown with an Undo button.
    */
-  replace(
-    next: ScenarioChanges,
-    message = "",
-    {baseline, options = this.options, memo = this.memo}: Replacements = {}
-  ): void {
+  replace(next: ScenarioChanges, message = "", {baseline, sheet, memo = this.memo}: Replacements = {}): void {
     const value = this.#accept(next);
     const other = baseline === next ? value : baseline ? this.#check(baseline).input : this.baseline;
     if (!value || !other) return;
 
     // Another fleet's counts may match the entered ones by chance.
     const entered = value.classes?.length ? this.#state.entered : {};
-    this.#edit({value, baseline: other, options, memo, kept: {}, entered}, message);
+    const followed = sheet ?? (this.sheet && resetSheet(this.sheet, value, this.sheetContext));
+    this.#edit({value, baseline: other, sheet: followed, memo, kept: {}, entered}, message);
   }
 
   /** Completes a pending scenario change: records an undo step and fires the "settle" event now. */
@@ -302,11 +324,26 @@ export class ScenarioStore {
   }
 
   setBaseline(baseline: ScenarioInput): void {
-    this.#edit({baseline}, "");
+    const {sheet} = this;
+    this.#edit({baseline, sheet: sheet && {...sheet, baseline: sheet.selected}}, "");
   }
 
-  setOptions(options: readonly SavedOption[], message = ""): void {
-    this.#edit({options}, message);
+  /** Replaces the sheet, and shows its selected option. A single option without a name needs no sheet. */
+  setSheet(next: Sheet, message = "", baseline = this.baseline): void {
+    const {input, problem} = applyOption(next);
+    const known = [this.value, baseline].find((plan) => hasSameCells(plan, input));
+    const value = !problem && (known ?? this.#accept(input));
+    if (problem) this.notify(problem);
+    if (!value) return;
+
+    const sheet = next.options.length > 1 || next.options[0]?.name ? next : undefined;
+    this.settle();
+    this.#edit({sheet, baseline, ...(value !== this.value && {value, kept: {}})}, message);
+  }
+
+  /** Lets the options in other clouds find the prices of a new region. */
+  usePriceBooks(books: readonly PriceBook[]): void {
+    this.#books = books;
   }
 
   setMemo(text: Partial<MemoText>): void {
@@ -316,17 +353,17 @@ export class ScenarioStore {
   /** Continues the history of the tab's previous page. If this page opened another workbook, that is one more step. */
   resume({past, present, future}: UndoHistory): void {
     const isNew = this.#isStep(present, this.#state);
-    const {kept, entered, options, link} = present;
+    const {kept, entered, link} = present;
     this.#past = isNew ? [...past, present] : [...past];
     this.#future = isNew ? [] : [...future];
-    this.#state = {...this.#state, ...(isNew ? {link: link + 1} : {kept, entered, options, link})};
+    this.#state = {...this.#state, ...(isNew ? {link: link + 1} : {kept, entered, link})};
     this.#committed = this.#state;
     this.#mix.restore(this.value, this.#state.entered);
   }
 
   /** Returns whether a name waits for the gazetteer. */
   get needsLocator(): boolean {
-    const plans = [this.value, this.baseline, ...this.options.map(({input}) => input)];
+    const plans = [this.value, this.baseline];
     return (
       !this.#locator && (this.#beforeRename !== undefined || plans.some((input) => needsGazetteer(input, this.catalog)))
     );
@@ -342,25 +379,21 @@ export class ScenarioStore {
     const isOwnBaseline = this.baseline === this.value;
     const {value, baseline = before?.baseline} = before ? this.#applySetup(before, located) : {value: located};
     const other = isOwnBaseline && !before ? value : locator.locate(baseline ?? this.baseline).input;
-    const options = this.options.map((option) => ({...option, input: locator.locate(option.input).input}));
 
-    if (this.#isStep(this.#state, {value, baseline: other, options, memo: this.memo})) {
-      this.#state = {...this.#state, options};
-      this.reopen(value, baseline === value ? value : other);
-      this.#emit("options");
-    }
+    if (this.#differ(value, this.value) || this.#differ(other, this.baseline))
+      this.reopen(value, baseline === value ? value : other, this.#file(value).sheet);
     if (problem) this.notify(problem);
   }
 
-  /** Replaces the scenario and the baseline that the page was opened with. It is not an undo step. */
-  reopen(value: ScenarioInput, baseline: ScenarioInput): void {
-    this.#state = {...this.#state, value, baseline, entered: this.#mix.follow(value, baseline)};
+  /** Replaces the workbook that the page was opened with. It is not an undo step. */
+  reopen(value: ScenarioInput, baseline: ScenarioInput, sheet = this.#file(value, {isOwn: true}).sheet): void {
+    this.#state = {...this.#state, value, baseline, sheet, entered: this.#mix.follow(value, baseline)};
     this.#committed = this.#state;
     // An earlier release's link looks like another workbook until it is migrated, even on a reload.
     const previous = this.#past.at(-1);
     if (previous && !this.#isStep(previous, this.#state)) this.#past.pop();
 
-    for (const event of ["change", "baseline", "settle", "commit"] as const) this.#emit(event);
+    for (const event of ["change", "baseline", "sheet", "settle", "commit"] as const) this.#emit(event);
   }
 
   notify(text: string, canUndo = false, offer?: MessageOffer): void {
@@ -371,7 +404,10 @@ export class ScenarioStore {
   #applySetup(before: Workbook, edited: ScenarioInput): {value: ScenarioInput; baseline?: ScenarioInput} {
     const names = listNewNames(before.value, edited);
     const kept = names.length > 0 && keepPlaces(before.value, edited, this.catalog);
-    const value = kept ? this.#check(this.#locator?.move(kept, names) ?? kept).input : edited;
+    const placed = kept ? this.#check(this.#locator?.move(kept, names) ?? kept).input : edited;
+    // A new name that is somewhere else changes the round trips, which a shared failover was chosen for.
+    const isMoved = kept && !keepsPlaces(before.value, placed, this.catalog) && endsSharing(before.value, placed);
+    const value = isMoved ? this.#check({...placed, placement: undefined}).input : placed;
 
     const setup = findSetupChanges(before.value, value, before.baseline, this.catalog);
     const checked = setup && this.#check({...before.baseline, ...setup});
@@ -390,7 +426,9 @@ export class ScenarioStore {
       ...("podsPerMachine" in changes && dropPodsOverride(current)),
       ...this.#mix.resize(current, changes)
     };
-    if (!("placement" in changes) && endsSharing(current, next as ScenarioInput)) next.placement = undefined;
+    const edited = next as ScenarioInput;
+    if (!("placement" in changes) && endsSharing(current, edited) && !listNewNames(current, edited).length)
+      next.placement = undefined;
     if (!next.profileGrowth?.length) return next;
 
     const {catalog} = this;
@@ -431,9 +469,38 @@ export class ScenarioStore {
     return (
       this.#differ(a.value, b.value) ||
       this.#differ(a.baseline, b.baseline) ||
-      formatOptions(a.options, this.catalog) !== formatOptions(b.options, this.catalog) ||
+      (a.sheet !== b.sheet && this.#identify(a.sheet) !== this.#identify(b.sheet)) ||
       formatMemo(a.memo) !== formatMemo(b.memo)
     );
+  }
+
+  /** Returns a key that is equal for a sheet and the same sheet read from a link. */
+  #identify(sheet: Sheet | undefined): string {
+    const options = sheet?.options.map((option) => [
+      option.id,
+      option.name,
+      Object.keys(option.changes).sort(),
+      identifyPlan(applyOption(sheet, option).input, this.sheetContext)
+    ]);
+    return JSON.stringify([options, sheet?.selected, sheet?.baseline]);
+  }
+
+  /** Files an edited scenario in the sheet. The result differs if it has moved to a place with values of its own. */
+  #file(edited: ScenarioInput, kind: EditKind = {}): Pick<Workbook, "value" | "sheet"> {
+    if (!this.sheet) return {value: edited, sheet: undefined};
+
+    const isRename = listNewNames(this.value, edited).length > 0;
+    const renames = isRename ? listRenames(this.value, edited).map(([from, to]) => [from.name, to.name] as const) : [];
+    const sheet = editSheet(this.sheet, edited, this.sheetContext, {...kind, renames});
+    const {input, problem} = applyOption(sheet);
+    if (problem) return {value: edited, sheet: assignPlan(sheet, edited, this.sheetContext)};
+    return {value: hasSameCells(input, edited) ? edited : input, sheet};
+  }
+
+  #editPlan(parts: Partial<UndoStep> & Pick<Workbook, "value">, message: string): void {
+    const before = this.sheet;
+    this.#edit({...parts, ...this.#file(parts.value)}, message);
+    if (before) this.#emit("filed", before, message);
   }
 
   /** Returns valid settings as a scenario, or else reports their problem. */
@@ -496,7 +563,7 @@ export class ScenarioStore {
   }
 
   #show(next: UndoStep, isAnswer = false): void {
-    const {value, baseline, options, memo} = this.#state;
+    const {value, baseline, sheet, memo} = this.#state;
     this.#state = next;
 
     if (next.value !== value) {
@@ -507,7 +574,7 @@ export class ScenarioStore {
       this.#emit("change");
     }
     if (next.baseline !== baseline) this.#emit("baseline", isAnswer);
-    if (next.options !== options) this.#emit("options");
+    if (next.sheet !== sheet) this.#emit("sheet");
     if (next.memo !== memo) this.#emit("memo");
   }
 

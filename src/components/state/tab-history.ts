@@ -6,7 +6,7 @@ import {readTabStorage, writeTabStorage} from "./browser-storage.js";
 import type {ScenarioStore, UndoHistory, UndoStep} from "./store.js";
 import {readPageParameters, writeWorkbookToUrl} from "./url.js";
 
-/** A step refers to its parts by their index, because most steps share their baseline and options. */
+/** A step refers to its parts by their index, because most steps share their baseline and memo. */
 type StoredStep = Readonly<Record<keyof UndoStep, number>>;
 
 interface StoredHistory {
@@ -19,7 +19,7 @@ interface StoredHistory {
 }
 
 /** Increase it when an undo step gets other parts. */
-const FORMAT = 3;
+const FORMAT = 4;
 /** This leaves most of the session storage to cached results, and keeps each write short. */
 const MAX_LENGTH = 500_000;
 
@@ -80,7 +80,7 @@ function pack({past, present, future}: UndoHistory): Pick<StoredHistory, "parts"
 
 function unpack({parts, steps, position}: StoredHistory): UndoHistory {
   const all = steps.map((step) =>
-    Object.fromEntries(Object.entries(step).map(([key, index]) => [key, parts[index]]))
+    Object.fromEntries(Object.entries(step).map(([key, index]) => [key, parts[index] ?? undefined]))
   ) as unknown as UndoStep[];
   return {past: all.slice(0, position), present: all[position] as UndoStep, future: all.slice(position + 1)};
 }

@@ -1,11 +1,13 @@
 // Reads the workbook from the page's URL, and writes it back.
 
 import {parseComparisonQuery} from "../../lib/analyses/compare/link.js";
-import type {SavedOption} from "../../lib/analyses/compare/workbook.js";
+import type {SavedCopy} from "../../lib/analyses/compare/sheet/migrate.js";
 import {
   formatComparison,
+  formatCopies,
   formatMemo,
   isWorkbookParameter,
+  NO_MEMO,
   parseComparison
 } from "../../lib/analyses/compare/workbook.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
@@ -30,26 +32,30 @@ import {getTodayIsoDate} from "./today.js";
 /** The workbook in the page's URL, with any problems found while parsing it. */
 export interface ParsedScenarioUrl extends ParsedScenarioQuery {
   readonly baseline: ScenarioInput;
-  readonly options: readonly SavedOption[];
+  /** The text of the sheet, or "". */
+  readonly sheet: string;
+  /** The options of an earlier release. */
+  readonly copies: readonly SavedCopy[];
 }
 
 /** Parses the scenario and its baseline from the page's URL. Both are `fallback` if the URL has no plan. */
 export function readScenarioFromUrl(catalog: Catalog, fallback: ScenarioInput): ParsedScenarioUrl {
-  if (!readQuery()) return {input: fallback, problems: listAddressProblems(), baseline: fallback, options: []};
+  if (!readQuery())
+    return {input: fallback, problems: listAddressProblems(), baseline: fallback, sheet: "", copies: []};
 
   // Links of 0.12.0 and earlier have the disk's latency as a parameter of one page.
   if (/[?&]s\.latency=/.test(readQuery())) replaceQuery(readQuery().replace(/(?<=[?&])s\.latency=/, "etcdDiskMs="));
 
   const link = readScenario(catalog);
-  const {baseline, options, ...compared} = parseComparison(readQuery(), catalog);
+  const {baseline, sheet, copies, ...compared} = parseComparison(readQuery(), catalog);
   const problems = [...link.problems, ...compared.problems];
-  if (!hasLinkedPlan(readQuery())) return {input: fallback, problems, baseline: fallback, options};
+  if (!hasLinkedPlan(readQuery())) return {input: fallback, problems, baseline: fallback, sheet, copies};
 
   // Before version 15, milestones did not set the fleet size of a link.
   const isSized = link.earlierRelease && link.earlierRelease.version < 15;
   const sized = isSized ? link.input : resolveFleetSize(link.input, catalog, getTodayIsoDate());
   const input = markUnrecorded({...link, input: sized}, catalog);
-  return {...link, input, baseline: baseline ?? input, options, problems};
+  return {...link, input, baseline: baseline ?? input, sheet, copies, problems};
 }
 
 /**
@@ -64,10 +70,10 @@ function readScenario(catalog: Catalog): ParsedScenarioQuery {
   }
 
   const {scenarios, pick = 0, reason} = comparison;
-  const options = scenarios.slice(1).map((input) => ({input, name: ""}));
   const parameters = [
-    formatMemo({decision: "", rationale: reason}),
-    formatComparison({baseline: pick > 0 ? scenarios[0] : undefined, options}, catalog)
+    formatMemo({...NO_MEMO, rationale: reason}),
+    formatComparison({baseline: pick > 0 ? scenarios[0] : undefined}, catalog),
+    scenarios.length > 1 && formatCopies(scenarios, catalog)
   ];
   const query = appendQueryParameters(
     formatScenarioQuery(scenarios[pick] ?? {}, catalog),
@@ -108,11 +114,11 @@ export function isServedLocally(): boolean {
 
 /** Returns the query of the workbook alone, with the results that are known by now. */
 export function formatWorkbookQuery(store: ScenarioStore): string {
-  const {value, baseline, options, memo, catalog, differsFromBaseline} = store;
+  const {value, baseline, sheet, memo, catalog, differsFromBaseline} = store;
   const other = differsFromBaseline ? withKnownResult(baseline, catalog) : undefined;
   const query = joinQuery(
     withKnownResult(value, catalog),
-    formatComparison({baseline: other, options}, catalog),
+    formatComparison({baseline: other, sheet}, catalog),
     catalog
   );
   return appendQueryParameters(query, formatMemo(memo));

@@ -4,10 +4,9 @@ import type {BomGrouping} from "../../lib/analyses/bom/groups.js";
 import {type CurrentAndBaselinePlans, renderBomTable} from "../bom-table.js";
 import {createReplacedSection, type UpdatablePageSection} from "../dom.js";
 import {registerDisplayedPlan} from "../explain.js";
-import type {OptionsResult} from "../layouts/table.js";
 import {createGeneratorFromScenarioStore} from "../page-scenario.js";
 import {loadPricesAndComputePlan, type PlanRenderContext, watchBaselinePlan} from "../state/live-plan.js";
-import {watchBaselineQuery, watchOptions, watchQuery} from "../workers/watch.js";
+import {watchBaselineQuery, watchQuery} from "../workers/watch.js";
 
 export function createBomTable(bar: HTMLElement, by: BomGrouping): HTMLElement {
   const section = createReplacedSection((view: CurrentAndBaselinePlans) => renderBomTable(view, by));
@@ -26,11 +25,12 @@ export async function createDiagram(bar: HTMLElement): Promise<HTMLElement> {
 }
 
 export async function createLayoutTable(bar: HTMLElement): Promise<HTMLElement> {
-  const {renderLayoutTable} = await import("../layouts/table.js");
-  const section = createReplacedSection(({live, options}: {live: PlanRenderContext; options: OptionsResult}) =>
-    renderLayoutTable(live, options, {isCompact: live.plan.scenario.regions.length > 1})
-  );
-  return follow(section, {live: watchPlan(bar), options: watchOptions()});
+  const [{createSheetTable}, {watchSheet}, {listLayoutColumns}] = await Promise.all([
+    import("../sheet/table.js"),
+    import("../sheet/watch.js"),
+    import("../sheet/layout-columns.js")
+  ]);
+  return follow(createSheetTable("Options"), {live: watchPlan(bar), sheet: watchSheet(listLayoutColumns)});
 }
 
 /** Yields the plan whenever the input bar has a new value, at most once per frame. */

@@ -18,7 +18,7 @@ import {usesBareMetalNodes} from "../inputs/scenario/scenario.js";
 import {getBomTier} from "../inputs/tiers/registry.js";
 import type {BomPlan} from "../model/plan/bom-plan.js";
 import {describeManagementClusterCount} from "../notices/summary.js";
-import {drawTexts} from "./tco-table-svg.js";
+import {drawTexts} from "./svg-text.js";
 
 const getTierColor = (tier: BomTierId) => getBomTier(tier).color;
 const colors = {ink: "#1b1e23", soft: "#5d6470", line: "#d5d4cf", zone: "#f7f7f5", paper: "#ffffff"};

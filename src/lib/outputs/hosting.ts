@@ -1,67 +1,43 @@
-// Formats the comparison of servers and clouds for the page, for spreadsheets and for slides.
+// Ranks the places where the management plane could run, and words the verdict of Servers or cloud.
 
 import {least, sort} from "d3-array";
-import {type CostParts, costParts} from "../analyses/designs/assessment/tco-parts.js";
 import {formatBeforeLicenses, formatBreakEvenPrice} from "../analyses/designs/break-even.js";
 import type {HostingChoice} from "../analyses/designs/candidates/providers.js";
 import {formatHostingTitle} from "../analyses/designs/candidates/providers.js";
-import {roundAnnualCosts, tabulateCash} from "../analyses/growth/annual-cost.js";
-import {abbreviateNonCashCost} from "../analyses/growth/money.js";
+import {roundAnnualCosts} from "../analyses/growth/annual-cost.js";
 import type {HostingCost} from "../analyses/queries/hosting-cost.js";
-import {type Currency, convertDollarAmountsInText, formatCurrencyAmount} from "../common/text/currency.js";
-import {
-  BYTE_ORDER_MARK,
-  formatCount,
-  formatCsvLine,
-  formatList,
-  lowerFirst,
-  upperFirst
-} from "../common/text/format.js";
-import {cloudCommitmentTermLabels, getProviderPriceBookId} from "../inputs/catalog/price-books.js";
+import {type Currency, formatCurrencyAmount} from "../common/text/currency.js";
+import {formatCount, lowerFirst} from "../common/text/format.js";
+import {getProviderPriceBookId} from "../inputs/catalog/price-books.js";
 import {getProviderMetadata} from "../inputs/catalog/vocabulary.js";
 import {formatOwnClouds} from "../inputs/scenario/discount.js";
 import type {Scenario, ScenarioInput} from "../inputs/scenario/fields.js";
 import {isHybridFleet, listFleetPriceBookIds} from "../inputs/scenario/region-providers.js";
 import {formatTcoLabel} from "../model/cost/cost.js";
-import {roundPreservingTotal} from "../model/cost/rounding.js";
 
 /** A place for the management plane, with its forecast. */
 export interface HostingOption extends HostingChoice, HostingCost {
   readonly isCurrent: boolean;
+  /** The plan in that place. */
+  readonly input: ScenarioInput;
 }
 
-/** A row of the table. Its amounts are whole units of the display currency, and `cash` and `rest` add up to `tco`. */
+/** A place with its amounts, which are whole units of the display currency. */
 export interface HostingRow {
   readonly option: HostingOption;
   /** The name with any commitment, such as "AWS (3-year commitment)". It is unique. */
   readonly title: string;
-  readonly terms: string;
-  /** Why the option does not work or misses a requirement, or "". */
-  readonly problem: string;
-  /** The payments in each of the table's years. */
-  readonly cash: readonly number[];
-  /** The part of the TCO that is not paid within those years. */
-  readonly rest: number;
-  /** What `rest` is, such as "Depreciation", or "" if it is 0. */
-  readonly restLabel: string;
   readonly tco: number;
-  /** The TCO without the value that servers and commitments still have at the planning horizon. */
-  readonly netTco: number;
   /** The TCO without the depreciation of hardware that is already owned or approved. */
   readonly payments: number;
-  readonly tcoParts: CostParts;
 }
 
 export interface HostingTable {
   readonly scenario: Scenario;
   readonly currency: Currency;
   readonly months: number;
-  readonly years: readonly string[];
   readonly rows: readonly HostingRow[];
 }
-
-const REST_HEADING = "Not paid in these years";
-const NET_HEADING = "Net of remaining value";
 
 /** Lists the user's own providers first, and then the others by TCO. An option that does not work comes last. */
 export function buildHostingTable(
@@ -77,46 +53,20 @@ export function buildHostingTable(
     ({design}) => design.tco
   );
 
-  const {years, cash} = tabulateCash(sorted, currency);
   const months = options.find(({isCurrent}) => isCurrent)?.money.months ?? 0;
-  const rows = sorted.map((option, index): HostingRow => {
-    const {book, commitment, design, money, moves, unpriced, priceRegions} = option;
-    const {depreciation, owed, tco} = roundAnnualCosts(option, currency);
-    const term = commitment && cloudCommitmentTermLabels[commitment];
-    const terms = [
-      term && priceRegions.length ? `${term} in ${formatList(priceRegions)}` : term,
-      money.discount,
-      book === "onprem" && design.hardware,
-      money.months !== months && formatTcoLabel(money.months),
-      unpriced > 0 && `${formatCount(unpriced, "items")} not priced`
-    ];
-    const restLabels = [depreciation.total && abbreviateNonCashCost(money), owed.total && "commitments due later"];
-    return {
-      option,
-      title: formatHostingTitle(option),
-      terms: [upperFirst(terms.filter(Boolean).join(", ")), isHybridFleet(scenario) && moves]
-        .filter(Boolean)
-        .join(". "),
-      problem: convertDollarAmountsInText(
-        design.fault || design.misses.map(({summary}) => summary).join(". "),
-        currency
-      ),
-      cash: cash[index] ?? [],
-      rest: depreciation.total + owed.total,
-      restLabel: upperFirst(formatList(restLabels.flatMap((label) => label || []))),
-      tco: tco.total,
-      netTco: tco.total - getRemainingValue(option, owed.total, currency),
-      payments: tco.total - depreciation.total,
-      tcoParts: design.tcoParts
-    };
+  const rows = sorted.map((option): HostingRow => {
+    const {depreciation, tco} = roundAnnualCosts(option, currency);
+    return {option, title: formatHostingTitle(option), tco: tco.total, payments: tco.total - depreciation.total};
   });
-  return {scenario, currency, months, years, rows};
+  return {scenario, currency, months, rows};
 }
 
-/** Returns whole units of a currency. A value that is just what is `owed` afterward matches that column's rounding. */
-function getRemainingValue({residualValue, money}: HostingCost, owed: number, {rate}: Currency): number {
-  if (Math.abs(residualValue - (money.owedAfterward ?? 0)) <= 1) return owed;
-  return Math.round(residualValue * rate);
+/** Returns the TCO without the value that servers and commitments still have at the horizon, in whole units of a currency. */
+export function getNetTco(cost: HostingCost, currency: Currency): number {
+  const {tco, owed} = roundAnnualCosts(cost, currency);
+  // A value that is just what is owed afterward matches that row's rounding.
+  const isOwed = Math.abs(cost.residualValue - (cost.money.owedAfterward ?? 0)) <= 1;
+  return tco.total - (isOwed ? owed.total : Math.round(cost.residualValue * currency.rate));
 }
 
 const isOnPremises = ({option}: HostingRow): boolean => option.book === "onprem";
@@ -157,10 +107,10 @@ function findRivals(table: HostingTable): [best: HostingRow, rival: HostingRow] 
   return best && rival && [best, rival];
 }
 
-/** Returns the changes that select the verdict's two rows, if an unpriced license could reverse it. */
+/** Returns the plans of the verdict's two rows, if an unpriced license could reverse it. */
 export function findBreakEvenRivals(table: HostingTable): [cheaper: ScenarioInput, other: ScenarioInput] | undefined {
   const [best, rival] = findRivals(table) ?? [];
-  return best?.option.lacksHypervisorPrice && rival ? [best.option.changes, rival.option.changes] : undefined;
+  return best?.option.lacksHypervisorPrice && rival ? [best.option.input, rival.option.input] : undefined;
 }
 
 /** States the license price, given in USD, that reverses the verdict. Returns "" if there is none. */
@@ -218,51 +168,4 @@ export function listHostingNotes({rows, scenario}: HostingTable): string[] {
     exclusions.length > 0 && `Also excluded: ${exclusions.join("; ")}.`,
     ownClouds && `Your discount applies only to ${ownClouds}.`
   ].flatMap((note) => note || []);
-}
-
-/** Returns whether any row's servers or commitments outlast the planning horizon. */
-export const hasRemainingValue = ({rows}: HostingTable): boolean => rows.some(({tco, netTco}) => netTco !== tco);
-
-/** Returns the headings of the amounts: the cash of each year, any rest, the TCO and any net TCO. */
-export function listAmountHeadings(table: HostingTable): string[] {
-  const {years, rows, months} = table;
-  const net = hasRemainingValue(table) ? [NET_HEADING] : [];
-  const rest = rows.some((row) => row.rest) ? [REST_HEADING] : [];
-  return [...years.map((year) => `Cash, ${year}`), ...rest, formatTcoLabel(months), ...net];
-}
-
-/** Formats one line per row. Both its tiers and its years with the rest add up to its TCO. */
-export function formatHostingCsv(table: HostingTable): string {
-  const {rows, years, months, currency} = table;
-  const parts = costParts.filter(({id}) => rows.some(({tcoParts}) => tcoParts[id]));
-  const amountNames = [
-    ...years.map((year) => `Cash: ${year}`),
-    REST_HEADING,
-    formatTcoLabel(months),
-    ...parts.map(({name}) => `TCO: ${name}`)
-  ];
-  const header = [
-    "Runs on",
-    "Terms",
-    "Labels",
-    ...amountNames.map((name) => `${name} (${currency.code})`),
-    "Notes",
-    `${NET_HEADING} (${currency.code})`
-  ];
-
-  const lines = rows.map((row) => {
-    const {option, terms, problem, cash, rest, restLabel, tco, netTco, tcoParts} = row;
-    const byTier = roundPreservingTotal(
-      parts.map(({id}) => (tcoParts[id] ?? 0) * currency.rate),
-      tco
-    );
-    const notes = [
-      problem && `${problem}.`,
-      restLabel && `${REST_HEADING}: ${lowerFirst(restLabel)}.`,
-      ...listHostingNotes({...table, rows: [row]})
-    ];
-    const label = option.isCurrent ? "This plan" : "";
-    return [option.name, terms, label, ...cash, rest, tco, ...byTier, notes.filter(Boolean).join(" "), netTco];
-  });
-  return BYTE_ORDER_MARK + [header, ...lines].map(formatCsvLine).join("");
 }

@@ -1,9 +1,10 @@
-// Formats the table of the Layouts page as a terminal report.
+// Formats the layouts as a terminal report.
 
 import type {Fleet} from "../analyses/designs/candidates/settings.js";
-import type {Advice, OptionList} from "../analyses/designs/options/rows.js";
+import type {Advice, Option, OptionList} from "../analyses/designs/options/rows.js";
 import {describeTestedMaximum} from "../analyses/designs/tested-maximum.js";
 import {describeWanBreakEven} from "../analyses/designs/wan-break-even.js";
+import {formatRoundTrip} from "../analyses/regions/round-trips.js";
 import {
   type Currency,
   convertDollarAmountsInText,
@@ -16,7 +17,7 @@ import {formatBulletList, formatTerminalTable, formatTitledSection, wrapText} fr
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {formatTcoLabel} from "../model/cost/cost.js";
 import {formatFlagsForText} from "./flags-to-add.js";
-import {describeAdvice, type LayoutSummary, summarizeLayout} from "./layouts.js";
+import {describeAdvice, formatWan, type LayoutSummary, summarizeLayout} from "./layouts.js";
 import {formatManagementSection} from "./management-text.js";
 
 /**
@@ -45,6 +46,7 @@ export function formatLayoutReport(comparison: OptionList, fleet: Fleet, given: 
   return joinParagraphs(
     wrapText(`${convert(headline)}. ${describeAdvice(comparison)}`.trim()),
     formatCostTable(layouts, months, currency),
+    fleet.scenario.regions.length > 1 ? formatNetworkTable(rows) : "",
     formatFailureTable(layouts),
     formatManagementSection(fleet.planBom({}), fleet.catalog, fleet.today, given),
     formatTitledSection("Layouts and flags to add", ...descriptions),
@@ -77,6 +79,17 @@ function formatCostTable(layouts: readonly LayoutSummary[], months: number, curr
   ]);
   const tco = formatTcoLabel(months).toUpperCase();
   return formatTerminalTable(["LAYOUT", "MGMT\nCLUSTERS", "UPFRONT", "MONTHLY", tco, "TCO VS.\nTHIS PLAN"], rows);
+}
+
+function formatNetworkTable(rows: readonly Option[]): string {
+  return formatTerminalTable(
+    ["LAYOUT", "PEAK WAN TRAFFIC", "WORST ROUND TRIP"],
+    rows.map(({name, wanMbps, roundTrip}, index) => [
+      `${index + 1}. ${name}`,
+      formatWan(wanMbps),
+      formatRoundTrip(roundTrip)
+    ])
+  );
 }
 
 function formatFailureTable(layouts: readonly LayoutSummary[]): string {

@@ -1,59 +1,55 @@
 // Writes a decision memo as spreadsheet cells, with the same rows and the same currency as the page.
 
-import {buildCashTable} from "../analyses/compare/cash-table.js";
-import {type DecisionMemo, summarizeSelectedPlan} from "../analyses/compare/memo.js";
-import {buildDecisionMemoTable} from "../analyses/compare/option-rows.js";
-import type {OptionList} from "../analyses/designs/options/rows.js";
+import type {DecisionMemo} from "../analyses/compare/memo.js";
 import {buildCostSummaryRows} from "../analyses/growth/money.js";
 import {convertDollarAmountsInText, formatUsdInCurrency, getDisplayCurrency} from "../common/text/currency.js";
 import {BYTE_ORDER_MARK, type CsvCell, formatCsvLine} from "../common/text/format.js";
-import type {Catalog} from "../inputs/catalog/tables.js";
-import {buildLayoutCells, hasPrice} from "./layouts.js";
+import {buildSheetCells} from "./sheet/cells.js";
+import type {ComparisonSheet} from "./sheet/columns.js";
+import {judgeSelection} from "./sheet/verdict.js";
 
-/**
- * Converts a decision memo, which compares plan options and records the selected one, to rows of spreadsheet cells.
- *
- * @param reason The user's rationale for the selected option, or "" to omit that row.
- * @param budget The P90 budget of the selected option in USD.
- */
-export function buildDecisionMemoSpreadsheetRows(
-  memo: DecisionMemo & {readonly openFacts?: readonly string[]},
-  reason: string,
-  catalog: Catalog,
-  budget?: number,
-  editedDecision?: string,
-  layouts?: OptionList
-): CsvCell[][] {
-  const {title, date, options, selected, fleet, warnings, excludedCosts, risks, openIssues, assumptions, prices} = memo;
-  const {plan, money} = options[selected] ?? {};
-  const currency = getDisplayCurrency(plan?.scenario ?? {});
+/** What the page adds to a memo. */
+export interface MemoExtras {
+  readonly sheet?: ComparisonSheet;
+  /** The request as the page shows it, if the user may have edited it. */
+  readonly decision?: string;
+  readonly rationale?: string;
+  /** The P90 budget in USD. */
+  readonly budget?: number | undefined;
+  readonly openFacts?: readonly string[];
+}
+
+/** Says how the selected option compares with the cheapest other one. Returns "" if there is none. */
+export function describeAlternative(sheet: ComparisonSheet): string {
+  const verdict = judgeSelection(sheet);
+  return verdict ? `${verdict.headline}. ${verdict.detail}`.trim() : "";
+}
+
+export function buildDecisionMemoSpreadsheetRows(memo: DecisionMemo, extras: MemoExtras = {}): CsvCell[][] {
+  const {title, date, forecast, summary, warnings, excludedCosts, risks, actions, openIssues, assumptions, prices} =
+    memo;
+  const {sheet, decision = memo.decision, rationale, budget, openFacts = []} = extras;
+  const {plan, money, catalog} = forecast;
+  const currency = getDisplayCurrency(plan.scenario);
   const convert = (text: string) => convertDollarAmountsInText(text, currency);
   const tco = money && buildCostSummaryRows(money, catalog, budget).at(-1);
-  const rows = buildDecisionMemoTable(options, currency, catalog).flatMap((section) => section.rows);
-  const cash = buildCashTable(memo, currency, layouts?.rows.filter(hasPrice));
 
   return [
     [title, date],
     ...warnings.map((text) => ["Warning", convert(text)]),
-    ["Summary", summarizeSelectedPlan(options, fleet, catalog, selected)],
+    ["Summary", [summary, sheet && describeAlternative(sheet)].filter(Boolean).join(" ")],
     ...(memo.guideGap ? [["Scaling guide", memo.guideGap]] : []),
-    ...(memo.decision ? [["Decision requested", editedDecision ?? memo.decision]] : []),
+    ...(memo.decision ? [["Decision requested", decision]] : []),
     ...(tco ? [[tco.name, `${formatUsdInCurrency(money.tco, currency)}. ${convert(tco.notes.join(" "))}`]] : []),
-    ...(reason ? [["Rationale", reason]] : []),
+    ...(rationale ? [["Rationale", rationale]] : []),
     [],
-    ["Option", ...options.map(({letter, name}) => `${letter.toUpperCase()}: ${name}`)],
-    ...rows.map(({name, values, isMoney}) => [isMoney ? `${name}, ${currency.code}` : name, ...values]),
-    [],
-    ...(layouts ? [...buildLayoutCells(layouts, currency), []] : []),
+    ...(sheet ? [...buildSheetCells(sheet), []] : []),
     ...excludedCosts.map((text) => ["Excluded cost", convert(text)]),
-    ...(memo.openFacts ?? []).map((text) => ["This plan assumes", text]),
+    ...openFacts.map((text) => ["This plan assumes", text]),
     ...risks.map((text, index) => [`Risk ${index + 1}`, convert(text)]),
     [],
-    ["Growth and cash by year", "Growth", ...cash.headings.map((heading) => `${heading} (${currency.code})`)],
-    ...cash.rows.map(({name, growth, amounts}) => [name, growth, ...amounts]),
-    [],
     ["Appendix"],
-    ["Action plan", ...options.map(({actions}) => convert(actions.join(". ")))],
+    ["Action plan", convert(actions.join(". "))],
     ...openIssues.map((text) => ["Open issue", convert(text)]),
     ...prices.map((text) => ["Assumption", text]),
     ...assumptions.flatMap((group) => group.assumptions.map(({label, value}) => ["Assumption", `${label}: ${value}`]))

@@ -54,21 +54,6 @@ function priceVmManagers(bomPlan: BomPlan, catalog: Catalog): number {
   return (replan(bomPlan, {includeVmManagers: true}, catalog).ordered.cost?.month.plan ?? 0) - cost.month.plan;
 }
 
-/** Warns of each option whose TCO omits control plane fees, if another option's workload clusters pay none. */
-export function warnOfUnequalFees(
-  options: readonly {readonly letter: string; readonly bomPlan: BomPlan; readonly catalog: Catalog}[]
-): string[] {
-  const fees = options.map(
-    ({bomPlan, catalog}) => catalog.prices && estimateWorkloadControlPlaneFees(bomPlan.ordered.scenario, catalog.prices)
-  );
-  if (fees.every((fee) => fee?.monthly)) return [];
-
-  return options.flatMap(({letter, catalog}, index) => {
-    const monthly = fees[index]?.monthly;
-    if (!monthly) return [];
-    return formatMessage(catalog, "memo-unequal-fees", {
-      option: letter.toUpperCase(),
-      amount: formatUsd(Math.round(monthly))
-    });
-  });
-}
+/** Returns the USD per month that the workload clusters pay for managed control planes, at list price. */
+export const estimateWorkloadFees = ({scenario}: BomPlan["ordered"], {prices}: Catalog): number =>
+  (prices && estimateWorkloadControlPlaneFees(scenario, prices)?.monthly) ?? 0;

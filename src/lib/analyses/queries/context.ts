@@ -25,8 +25,8 @@ export interface Context extends PlannerQueryInputs {
   readonly catalog: Catalog;
   readonly scenario: Scenario;
   readonly forecast: () => GrowthForecast;
-  /** Applies changes to the scenario, and loads the price books that it then needs. */
-  readonly withChanges: (changes: ScenarioInput) => Promise<Pick<Context, "input" | "catalog">>;
+  /** Loads the price books that another scenario needs. */
+  readonly loadOther: (other: ScenarioInput) => Promise<Pick<Context, "input" | "catalog">>;
   /** Runs a long calculation, which the page can cancel between its steps. */
   readonly inSteps: <Result>(steps: Steps<Result>) => Promise<Result>;
 }

@@ -41,8 +41,7 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
       catalog,
       scenario: completeScenario(inputs.input, catalog),
       forecast: () => getForecaster(catalog)(inputs.input, inputs.today),
-      async withChanges(changes) {
-        const input = {...inputs.input, ...changes};
+      async loadOther(input) {
         const id = resolvePriceBookId(input);
         return {
           input,

@@ -1,16 +1,24 @@
 // Keeps the prices and the location of a renamed region, so that a rename changes no figure.
 
+import type {PriceBookId} from "../catalog/price-books.js";
 import {findDefaultRegion, locateCloudRegion, namesContinent} from "../catalog/region-names.js";
 import type {Catalog} from "../catalog/tables.js";
 import type {Region} from "./field-kinds.js";
 import {type ScenarioInput, scenarioFields} from "./fields.js";
 import {formatLocation, parseLocations} from "./locations.js";
 import {findLocation, getCloud, labelLocation, needsLookup} from "./region-places.js";
+import {resolvePriceBookId} from "./scenario.js";
 
 /** A region before and after an edit. */
 type Rename = readonly [before: Region, after: Region];
 
 const getRegions = ({regions = scenarioFields.regions.default}: ScenarioInput) => regions;
+
+/** Returns the price book that prices a region. A management plane can run in a cloud that is not the fleet's provider. */
+export function getRegionBook(name: string, input: ScenarioInput): PriceBookId {
+  const book = resolvePriceBookId(input);
+  return book === resolvePriceBookId({...input, priceBook: "auto"}) ? getCloud(name, input) : book;
+}
 
 /** Lists the regions that have a new name in the same position. */
 export function listRenames(before: ScenarioInput, after: ScenarioInput): Rename[] {
@@ -53,7 +61,7 @@ export function keepPlaces(before: ScenarioInput, after: ScenarioInput, catalog:
 }
 
 function keepPriceRegion([old, region]: Rename, input: ScenarioInput, catalog: Catalog): Region {
-  const cloud = getCloud(region.name, input);
+  const cloud = getRegionBook(region.name, input);
   if (cloud === "onprem" || region.priceRegion !== old.priceRegion) return region;
 
   const findId = (name: string) => locateCloudRegion(name, cloud, catalog)?.location.region;
@@ -72,7 +80,7 @@ function keepPriceRegion([old, region]: Rename, input: ScenarioInput, catalog: C
 /** Returns the cloud region that prices each region, or "" for one on premises. */
 export function listPriceRegions(input: ScenarioInput, catalog: Catalog): string[] {
   return getRegions(input).map(({name, priceRegion = name}) => {
-    const cloud = getCloud(name, input);
+    const cloud = getRegionBook(name, input);
     if (cloud === "onprem") return "";
     return (
       (locateCloudRegion(priceRegion, cloud, catalog)?.location ?? findDefaultRegion(cloud, catalog))?.region ?? ""

@@ -1,6 +1,6 @@
-// Finds the WAN bandwidth that a layout needs but does not pay for, because it manages on-premises regions remotely.
+// Finds the WAN bandwidth that a layout needs, and the part that it does not pay for.
 
-import {max} from "d3-array";
+import {max, sum} from "d3-array";
 import {formatMessage} from "../../../inputs/catalog/messages.js";
 import {getProviderPriceBookId} from "../../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
@@ -11,6 +11,12 @@ import {listNetworkRows} from "../../bom/network.js";
 
 /** Less than this does not change which link a data center needs. */
 const MIN_REPORTED_MBPS = 10;
+
+/** Returns the peak Mbit/s of all links between regions together. */
+export function sumWanMbps(plan: Plan, catalog: Catalog): number {
+  if (plan.scenario.regions.length < 2) return 0;
+  return sum(listNetworkRows(plan, catalog), ({kind, peakMbps}) => (kind === "regions" ? peakMbps : 0));
+}
 
 /** Returns the average Mbit/s of the busiest link from an on-premises region to its management cluster, or 0. */
 export function findUnpricedWanMbps(plan: Plan, catalog: Catalog): number {

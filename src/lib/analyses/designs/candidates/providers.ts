@@ -48,13 +48,11 @@ type Place = Pick<HostingChoice, "name" | "book" | "moves" | "changes">;
  * and again with a 3-year commitment.
  *
  * @param books every price book, with the user's own in place of the one that it replaces
- * @param baseline the plan that `input` is a what-if of. A move back to its cloud restores its discount.
  */
 export function listHostingChoices(
   input: ScenarioInput,
   books: readonly PriceBook[],
-  catalog: Catalog,
-  baseline: ScenarioInput = {}
+  catalog: Catalog
 ): HostingChoice[] {
   const scenario = completeScenario(input, catalog);
   const own = listFleetPriceBookIds(scenario);
@@ -62,7 +60,7 @@ export function listHostingChoices(
   const places = own.length > 1 ? listHubs(scenario, books, catalog) : listPriceBooks(scenario, books, catalog);
 
   return places.flatMap((listed) => {
-    const place = withBaselineDiscount(atListPrices(listed, scenario), scenario, baseline);
+    const place = atListPrices(listed, scenario);
     const used = books.filter(({id}) => (place.book ? id === place.book : own.includes(id)));
     const offers = (term: CommitmentTerm) => used.some(({instances}) => instances.some((row) => row.term === term));
     const ownTerm = offers(scenario.commitment) ? scenario.commitment : "on-demand";
@@ -84,13 +82,6 @@ function atListPrices(place: Place, scenario: Scenario): Place {
   const isNewCloud = place.book && place.book !== "onprem" && !resolvePriceBookIds(scenario).includes(place.book);
   const isLost = isNewCloud || misplacesDiscount(scenario, {...scenario, ...place.changes});
   return scenario.discountPercent && isLost ? {...place, changes: {...place.changes, discountPercent: 0}} : place;
-}
-
-function withBaselineDiscount(place: Place, scenario: Scenario, baseline: ScenarioInput): Place {
-  const {discountPercent} = baseline;
-  const {priceBook, discountPercent: kept = scenario.discountPercent} = place.changes;
-  const isReturn = discountPercent && priceBook !== "onprem" && priceBook === resolvePriceBookId(baseline);
-  return isReturn && !kept ? {...place, changes: {...place.changes, discountPercent}} : place;
 }
 
 /** Returns the name of a choice with any commitment, such as "AWS (3-year commitment)". It is unique. */
@@ -190,7 +181,7 @@ function listHubs(scenario: Scenario, books: readonly PriceBook[], catalog: Cata
 const describeBook = (id: PriceBookId) => ({cloud: id !== "onprem" && priceBookLabels[id]});
 
 /** Maps a region of another cloud, or one with a location, to the nearest region in `book`. Any other is unchanged. */
-function withNearestPriceRegion(
+export function withNearestPriceRegion(
   region: Region,
   book: PriceBook,
   books: readonly PriceBook[],

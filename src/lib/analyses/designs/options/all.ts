@@ -17,12 +17,19 @@ export function* listAllOptions(fleet: Fleet): Steps<OptionList> {
   const beaten = mapInSteps(outcomes, (outcome) => toOption(`beaten-${getCell(outcome)}`, outcome, fleet));
   const further = [...(yield* runPart(beaten, 0.4, 0.5)), ...(yield* runPart(listFurtherOptions(fleet), 0.5, 1))];
 
-  const added: Option[] = [];
+  const added = list.defaults.filter((row) => !list.rows.includes(row));
+  const known = [...list.rows, ...added];
   for (const row of further)
     if (!row.isCurrent && ![...list.rows, ...added].some((other) => looksAlike(row, other))) added.push(row);
 
   // The labels stay where they are, unless one of these rows undercuts the cheapest.
-  const joined = sortByTco([...list.rows, ...separateNames(added, list.rows)]);
+  const joined = sortByTco([
+    ...known,
+    ...separateNames(
+      added.filter((row) => !known.includes(row)),
+      known
+    )
+  ]);
   const cheapest = joined.find(({meetsRequirements}) => meetsRequirements);
   const rows = cheapest && !list.rows.includes(cheapest) ? labelCheapest(joined) : joined;
   return {...list, rows, notes: listNotes(rows, fleet.catalog)};

@@ -13,7 +13,7 @@ import {followsGeography, keepsLoadRule} from "../../../model/placement/rule.js"
 import {findHubsInReach} from "../candidates/hubs.js";
 import {automaticManagement, type Fleet, identifyDesign, isValid, omitUnchanged} from "../candidates/settings.js";
 import {listThresholds} from "./counts.js";
-import {getReach, hasSlowTakeover, type Level} from "./outcomes.js";
+import {getReach, type Level} from "./outcomes.js";
 
 /** The hubs that are tried beyond the fewest within reach. */
 const EXTRA_HUBS = 2;
@@ -111,7 +111,7 @@ function listReleasedHubs(base: ScenarioInput, {scenario, catalog, planPeak}: Fl
 
 /**
  * By load, all survivors share a lost region, which takes less reserve than the nearest one needs alone. That is
- * tried only if every region is a hub under both rules, and near enough to all of the others.
+ * tried only if every region is a hub under both rules.
  */
 function shareLostRegion(base: ScenarioInput, fleet: Fleet): ScenarioInput[] {
   const {scenario, catalog, planPeak} = fleet;
@@ -128,7 +128,7 @@ function shareLostRegion(base: ScenarioInput, fleet: Fleet): ScenarioInput[] {
     listHubNames(planned.management),
     listHubNames(planPeak({...base, layout: "regional"}).management)
   );
-  return keepsHubs && getReach(planned, catalog) === "local" && !hasSlowTakeover(planned, catalog) ? [shared] : [];
+  return keepsHubs && getReach(planned, catalog) === "local" ? [shared] : [];
 }
 
 /**

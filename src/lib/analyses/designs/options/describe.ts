@@ -9,6 +9,7 @@ import {type LargestFailures, summarizeLargestFailures} from "../../failure/larg
 import {findWorstRoundTrip} from "../../regions/round-trips.js";
 import type {DesignAssessment} from "../assessment/assess.js";
 import {survivedFailureLabels} from "../assessment/survival.js";
+import {sumWanMbps} from "../assessment/wan.js";
 import type {Fleet} from "../candidates/settings.js";
 import {priceOffer} from "../offers/offer.js";
 import {nameDesign} from "./names.js";
@@ -55,6 +56,7 @@ export function toOption(id: string, outcome: Outcome, fleet: Fleet): Option {
     regions: ordered.management.regions.map(({managementClusters}) => managementClusters),
     hubs: outcome.hubs,
     roundTrip: findWorstRoundTrip(listLinks(ordered, catalog)),
+    wanMbps: sumWanMbps(ordered, catalog),
     isSlow: outcome.reach === "slow",
     unmanagedShare: failures.regionFailure.unmanaged / ordered.scenario.clusters,
     ...failures,

@@ -41,7 +41,7 @@ export const toLevel = (survive: Scenario["survive"]): Level => (survive === "zo
 export const getReach = (planned: Plan, catalog: Catalog): Reach =>
   listSlowLinks(planned, catalog).length ? "slow" : listLinks(planned, catalog).length ? "near" : "local";
 
-export function hasSlowTakeover({management, scenario}: Plan, catalog: Catalog): boolean {
+function hasSlowTakeover({management, scenario}: Plan, catalog: Catalog): boolean {
   const takeovers = listTakeovers(management, createSizingContext(scenario, catalog));
   return selectSlowLinks(takeovers, scenario, catalog).length > 0;
 }

@@ -31,7 +31,9 @@ export interface Option extends LargestFailures {
   readonly hubs: readonly string[];
   /** The longest round trip to a workload cluster in another region, or `undefined` if all are managed locally. */
   readonly roundTrip: WorstRoundTrip | undefined;
-  /** Whether that exceeds the required or advised maximum. */
+  /** The peak Mbit/s of all links between regions. */
+  readonly wanMbps: number;
+  /** Whether the round trip exceeds the required or advised maximum. */
   readonly isSlow: boolean;
   /** The largest share of the fleet that keeps running unmanaged when a region is lost, from 0 to 1. */
   readonly unmanagedShare: number;
@@ -64,6 +66,11 @@ export interface Option extends LargestFailures {
 export interface OptionList {
   /** The plan on screen and the other designs, from the cheapest. */
   readonly rows: readonly Option[];
+  /**
+   * The rows that the sheet and the terminal show first, from the cheapest: the plan on screen, the recommendation, and
+   * the centralized, regional and failover designs, even if another beats them.
+   */
+  readonly defaults: readonly Option[];
   /** The finding about the plan on screen, such as "Frankfurt and Dallas manage all 8 regions within 168 ms". */
   readonly headline: string;
   /** The fleet, the providers and the payment terms that all rows share. */
@@ -79,6 +86,8 @@ export interface OptionList {
 }
 
 export interface Advice {
+  /** What the requirements mean for the plan on screen, or "" if it needs no comment. */
+  readonly finding: string;
   /** A sentence that names the recommended row with its price, or "" if there is none or it is the plan on screen. */
   readonly recommendation: string;
   /** The changes that meet a budget that no row meets. */

@@ -14,8 +14,10 @@ import {hasRequirements} from "../assessment/requirements.js";
 import type {Fleet} from "../candidates/settings.js";
 import {type Advice, getCurrentOption, type Option} from "./rows.js";
 
+type Fixes = Pick<Advice, "budgetFixes">;
+
 /** Says what the list means for the plan on screen. Returns "" if its hubs say more about it. */
-export function describeFinding(rows: readonly Option[], advice: Advice, fleet: Fleet): string {
+export function describeFinding(rows: readonly Option[], advice: Fixes, fleet: Fleet): string {
   const {scenario, catalog, planToday} = fleet;
   const current = getCurrentOption(rows);
   const best = rows.find(({isBest}) => isBest);
@@ -42,7 +44,7 @@ export function describeFinding(rows: readonly Option[], advice: Advice, fleet: 
  *
  * @param hasSavings whether ways to save are listed with it
  */
-export function summarizeAdvice(rows: readonly Option[], advice: Advice, fleet: Fleet, hasSavings = false): string {
+export function summarizeAdvice(rows: readonly Option[], advice: Fixes, fleet: Fleet, hasSavings = false): string {
   const {scenario, catalog, planToday} = fleet;
   const isRequired = hasRequirements(scenario);
   const text = (id: MessageKey<"design/headline">, params = {}) =>

@@ -1,17 +1,19 @@
 // Reads the scenarios that releases up to 0.9.0 left in browser storage, so that the user can still compare them.
 
-import type {SavedOption} from "../../lib/analyses/compare/workbook.js";
-import {formatOptions, parseComparison} from "../../lib/analyses/compare/workbook.js";
+import {formatComparisonQuery} from "../../lib/analyses/compare/link.js";
+import {getScenarioKey} from "../../lib/analyses/compare/scenario-key.js";
+import type {SavedCopy} from "../../lib/analyses/compare/sheet/migrate.js";
+import {parseComparison} from "../../lib/analyses/compare/workbook.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {SavedScenario, SavedScenarios} from "../../lib/inputs/scenario/file.js";
 import {parseSavedScenarios, serializeSavedScenarios} from "../../lib/inputs/scenario/file.js";
 import {formatSettingsQuery, markUnrecorded, parseSavedScenarioQuery} from "../../lib/inputs/scenario/link.js";
-import {readBrowserStorage, writeBrowserStorage} from "../state/browser-storage.js";
-import {isSamePlan} from "../state/options.js";
+import {readBrowserStorage, writeBrowserStorage} from "./browser-storage.js";
+import {getTodayIsoDate} from "./today.js";
 
 export interface StoredScenario {
   readonly label: string;
-  readonly option: SavedOption;
+  readonly option: SavedCopy;
 }
 
 export function listStoredScenarios(catalog: Catalog): StoredScenario[] {
@@ -26,15 +28,16 @@ export function listStoredScenarios(catalog: Catalog): StoredScenario[] {
       option: {...parseOption(query, catalog), name: isRenamed ? name : ""}
     })
   );
+  const toKey = ({input}: SavedCopy) => getScenarioKey(input, catalog, getTodayIsoDate());
   const compared = readLastOptions(catalog)
-    .filter(({input}) => !named.some(({option}) => isSamePlan(option.input, input, catalog)))
+    .filter((other) => !named.some(({option}) => toKey(option) === toKey(other)))
     .map((option, index) => ({label: option.name || option.input.name || `Alternative ${index + 1}`, option}));
   return [...named, ...compared];
 }
 
 /** Deletes a scenario from each list that has it. Text that cannot be read stays as it is. */
 export function deleteStoredScenario({option}: StoredScenario, catalog: Catalog): void {
-  const isOther = ({input}: SavedOption) =>
+  const isOther = ({input}: SavedCopy) =>
     formatSettingsQuery(input, catalog) !== formatSettingsQuery(option.input, catalog);
   if (!isOther(parseOption(readBrowserStorage("today"), catalog))) writeBrowserStorage("today", undefined);
 
@@ -44,15 +47,16 @@ export function deleteStoredScenario({option}: StoredScenario, catalog: Catalog)
     writeBrowserStorage("saved", serializeSavedScenarios({...saved, scenarios}));
 
   const compared = readLastOptions(catalog);
-  if (!compared.every(isOther)) writeBrowserStorage("comparison", formatOptions(compared.filter(isOther), catalog));
+  const kept = compared.filter(isOther);
+  const comparison = {scenarios: kept.map(({input}) => input), names: kept.map(({name}) => name), reason: ""};
+  if (kept.length < compared.length) writeBrowserStorage("comparison", formatComparisonQuery(comparison, catalog));
 }
 
 const readSaved = (): SavedScenarios => parseSavedScenarios(readBrowserStorage("saved"));
 
-const readLastOptions = (catalog: Catalog): readonly SavedOption[] =>
-  parseComparison(`d.with=${encodeURIComponent(readBrowserStorage("comparison"))}`, catalog).options;
+const readLastOptions = (catalog: Catalog): readonly SavedCopy[] =>
+  parseComparison(`d.with=${encodeURIComponent(readBrowserStorage("comparison"))}`, catalog).copies;
 
-function parseOption(query: string, catalog: Catalog): SavedOption {
-  const parsed = parseSavedScenarioQuery(query, catalog);
-  return {input: markUnrecorded(parsed, catalog), name: "", readings: parsed.readings ?? []};
+function parseOption(query: string, catalog: Catalog): SavedCopy {
+  return {input: markUnrecorded(parseSavedScenarioQuery(query, catalog), catalog), name: ""};
 }

@@ -1,0 +1,109 @@
+// Draws a column's small map as SVG markup, for the page and for the slide.
+
+import {sort} from "d3-array";
+import {type GeoPermissibleObjects, geoPath} from "d3-geo";
+import type {DesignFigures} from "../../lib/analyses/designs/options/figures.js";
+import type {Scene} from "../../lib/analyses/failure/scene.js";
+import {memoize} from "../../lib/common/engine/memoize.js";
+import {memoizeByValue} from "../../lib/common/engine/memoize-by-value.js";
+import {escapeHtml} from "../../lib/common/text/html.js";
+import {type Circle, fitProjection, type Point, routeArc, type Size} from "../map/frame.js";
+
+export type Palette = Readonly<Record<"land" | "background" | "accent" | "slow" | "text", string>>;
+
+const HUB_RADIUS = 9;
+const REMOTE_RADIUS = 3.5;
+const FONT_PX = 13;
+const CHARACTER_PX = 6.6;
+/** With more hubs than this, each is a dot without its count. */
+const MAX_COUNTED_HUBS = 6;
+/** With more regions than this, only the hubs have names. */
+const MAX_NAMED_REGIONS = 4;
+/** The regions are fitted above a line of labels, and this far from the sides. */
+const INSET = {x: 8, bottom: 10};
+
+/** Every column has the same coastlines, which take longer to draw than all the rest. */
+const getCoastDrawer = memoize((land: GeoPermissibleObjects) =>
+  memoizeByValue((places: readonly Point[], size: Size) => {
+    const regions = places.map(([longitude, latitude]) => ({longitude, latitude})) as unknown as Scene["regions"];
+    const projection = fitProjection(regions, {width: size.width - 2 * INSET.x, height: size.height - INSET.bottom});
+    const [x, y] = projection.translate();
+    projection.translate([x + INSET.x, y]).clipExtent([
+      [0, 0],
+      [size.width, size.height]
+    ]);
+    return {projection, coast: geoPath(projection).digits(0)(land) ?? ""};
+  }, 4)
+);
+
+/** Returns the elements of a map with a numbered circle per hub, and an arc to each region that it manages or covers. */
+export function drawThumbnail(
+  {scene, counts, hubs, takeovers}: DesignFigures,
+  land: GeoPermissibleObjects,
+  size: Size,
+  palette: Palette
+): string {
+  if (!scene) return "";
+
+  const places = sort(scene.regions, ({name}) => name).map(({longitude, latitude}): Point => [longitude, latitude]);
+  const {projection, coast} = getCoastDrawer(land)(places, size);
+  const hasCounts = hubs.length <= MAX_COUNTED_HUBS;
+  const circles = scene.regions.map((region): Circle => {
+    const [x, y] = projection([region.longitude, Math.max(-80, Math.min(80, region.latitude))]) as Point;
+    const r = counts[region.name] ? (hasCounts ? HUB_RADIUS : HUB_RADIUS / 2) : REMOTE_RADIUS;
+    return {region, x, y, r, outer: r};
+  });
+
+  const findCircle = (name: string) => circles.find(({region}) => region.name === name);
+  const drawArc = (from: string, to: string, style: string) => {
+    const [a, b] = [from, to].map(findCircle);
+    const points = a && b ? routeArc(a, b, circles, projection).map((point) => point.map((n) => n.toFixed(1))) : [];
+    return points.length ? `<path d="M${points.join("L")}" fill="none" ${style}/>` : "";
+  };
+  const arcs = [
+    ...takeovers.map(([a, b]) => drawArc(a, b, `stroke="${palette.accent}" stroke-dasharray="3 3"`)),
+    ...scene.links.map(({hub, region, isSlow}) =>
+      drawArc(hub, region, `stroke="${isSlow ? palette.slow : palette.accent}" stroke-width="1.25"`)
+    )
+  ];
+
+  const dots = sort(circles, ({r}) => r).map(({region: {name, isSlow}, x, y, r}) => {
+    const count = counts[name];
+    const at = `cx="${x.toFixed(1)}" cy="${y.toFixed(1)}" r="${r}"`;
+    if (!count)
+      return `<circle ${at} fill="${palette.background}" stroke="${isSlow ? palette.slow : palette.accent}" stroke-width="1.25"/>`;
+    const text = hasCounts ? drawText(String(count), x, y + 4.5, `fill="${palette.background}" font-weight="600"`) : "";
+    return `<circle ${at} fill="${palette.accent}" stroke="${palette.background}"/>${text}`;
+  });
+
+  const named = circles.filter(({region}) => circles.length <= MAX_NAMED_REGIONS || (hasCounts && counts[region.name]));
+  return `<path d="${coast}" fill="${palette.land}"/>${arcs.join("")}${dots.join("")}${drawLabels(named, circles, size, palette)}`;
+}
+
+const drawText = (text: string, x: number, y: number, style: string): string =>
+  `<text x="${x.toFixed(1)}" y="${y.toFixed(1)}" font-size="${FONT_PX}" text-anchor="middle" ${style}>${escapeHtml(text)}</text>`;
+
+/** Names each region below or above its circle, and leaves out a name that fits in neither place. */
+function drawLabels(named: readonly Circle[], circles: readonly Circle[], size: Size, palette: Palette): string {
+  const taken = circles.map(({x, y, r}) => ({x, y, width: 2 * r, height: 2 * r}));
+  return sort(named, ({r}) => -r)
+    .map(({region: {name}, ...circle}) => {
+      const width = CHARACTER_PX * name.length;
+      const x = Math.max(width / 2 + 2, Math.min(size.width - width / 2 - 2, circle.x));
+      const y = [1, -1]
+        .map((side) => circle.y + side * (circle.r + FONT_PX / 2 + 1))
+        .find(
+          (top) =>
+            top > FONT_PX / 2 &&
+            top < size.height - FONT_PX / 2 &&
+            taken.every(
+              (box) =>
+                Math.abs(box.x - x) >= (box.width + width) / 2 || Math.abs(box.y - top) >= (box.height + FONT_PX) / 2
+            )
+        );
+      if (y === undefined || width > size.width) return "";
+      taken.push({x, y, width: width + 4, height: FONT_PX});
+      return drawText(name, x, y + 4, `fill="${palette.text}"`);
+    })
+    .join("");
+}

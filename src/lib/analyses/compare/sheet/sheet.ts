@@ -1,0 +1,91 @@
+// Defines the comparison sheet: the cells that all options share, and the cells that each option changes.
+
+import {memoize} from "../../../common/engine/memoize.js";
+import type {PriceBook} from "../../../inputs/catalog/price-books.js";
+import type {Catalog} from "../../../inputs/catalog/tables.js";
+import {type ScenarioInput, scenarioFields} from "../../../inputs/scenario/fields.js";
+import {findConflictBetweenScenarioFields, omitFieldsWithNoEffect} from "../../../inputs/scenario/scenario.js";
+import {addScope, type Cells, filterCells, isSameCell, joinCells, nameFact, toCells, toSettings} from "./cells.js";
+
+export interface SheetOption {
+  readonly id: number;
+  /** The name that the user gave it, or "" if it is named after its layout and its place. */
+  readonly name: string;
+  /** A cell stays here even if it equals the shared one, so that a drag cannot change hands on its way. */
+  readonly changes: Cells;
+}
+
+export interface Sheet {
+  readonly shared: Cells;
+  /** There is at least one. */
+  readonly options: readonly SheetOption[];
+  /** The ID of the option that is the plan on screen. */
+  readonly selected: number;
+  /** The ID of the option that the baseline was taken from. Reset returns to it, and so overwrites no other. */
+  readonly baseline: number;
+}
+
+export interface SheetContext {
+  readonly catalog: Catalog;
+  readonly today: string;
+  /** The price books that have loaded. */
+  readonly books: readonly PriceBook[];
+}
+
+export interface AppliedOption {
+  readonly input: ScenarioInput;
+  /** Why the option does not apply to the shared plan, or "". Such an option has no figures and cannot be selected. */
+  readonly problem: string;
+}
+
+/** Lists the cells that a lock writes. They are results for one design. */
+export const listLockedCells = (input: ScenarioInput): string[] =>
+  ["layout", "place", "pools", "server"].map((id) => addScope(id, input));
+
+/** Returns a sheet whose only option is a plan. A lock and an approval never become shared. */
+export function createSheet(input: ScenarioInput): Sheet {
+  const cells = toCells(input);
+  const own = [...(input.lockHardware ? listLockedCells(input) : []), ...(input.approved ? ["approval"] : [])];
+  const changes = Object.fromEntries(own.map((id) => [id, cells[id] ?? null]));
+  const shared = filterCells(cells, (id) => id === "place" || !own.includes(id));
+  return {shared, options: [{id: 0, name: "", changes}], selected: 0, baseline: 0};
+}
+
+export const findOption = ({options}: Sheet, id: number): SheetOption | undefined =>
+  options.find((option) => option.id === id);
+
+export const getSelected = (sheet: Sheet): SheetOption => findOption(sheet, sheet.selected) as SheetOption;
+
+/** The result keeps its identity until a cell changes, because pages and caches compare scenarios by identity. */
+const apply = memoize((shared: Cells, changes: Cells): AppliedOption => {
+  const input = omitFieldsWithNoEffect(joinCells({...shared, ...changes}));
+  // A shared rule for a removed region is dropped, as in any plan. The option's own would change what the option is.
+  const {hubs = input.hubs ?? [], managedFrom = input.managedFrom ?? []} = toSettings("layout", changes.layout);
+  const conflict = findConflictBetweenScenarioFields({...input, hubs, managedFrom});
+  return {input, problem: conflict ? `${scenarioFields[conflict.field].label} ${conflict.message}.` : ""};
+});
+
+/** Returns the plan that an option makes of the shared one. */
+export const applyOption = (sheet: Sheet, option = getSelected(sheet)): AppliedOption =>
+  apply(sheet.shared, option.changes);
+
+/** Selects an option if it applies. That writes no cell, so it cannot lose one. */
+export function selectOption(sheet: Sheet, id: number): Sheet {
+  const option = findOption(sheet, id);
+  return option && !applyOption(sheet, option).problem ? {...sheet, selected: id} : sheet;
+}
+
+export const updateOption = (sheet: Sheet, id: number, parts: Partial<SheetOption>): Sheet => ({
+  ...sheet,
+  options: sheet.options.map((option) => (option.id === id ? {...option, ...parts} : option))
+});
+
+/** Lists the kinds of facts in which an option differs from the shared plan, such as "fleet" and "prices". */
+export function listOwnFacts({shared}: Sheet, {changes}: SheetOption): string[] {
+  const differing = Object.keys(changes).filter((id) => !isSameCell(id, changes, shared));
+  return [...new Set(differing.flatMap((id) => nameFact(id) ?? []))];
+}
+
+/** Makes an option follow the shared fleet and prices. */
+export const shareFacts = (sheet: Sheet, {id, changes}: SheetOption): Sheet =>
+  updateOption(sheet, id, {changes: filterCells(changes, (cell) => !nameFact(cell))});

@@ -1,0 +1,81 @@
+// Calculates one column of the comparison sheet.
+
+import {sum} from "d3-array";
+import {getDisplayCurrency} from "../../common/text/currency.js";
+import {splitSentences} from "../../common/text/format.js";
+import {countManageableClusters} from "../../model/plan/capacity.js";
+import {describeLicenses} from "../../notices/workload-licenses.js";
+import {groupBom} from "../bom/groups.js";
+import {listDesignRisks} from "../decision/design-risks.js";
+import {estimateWorkloadFees} from "../decision/excluded-costs.js";
+import {type DesignFigures, measureDesign} from "../designs/options/figures.js";
+import {type LargestFailures, summarizeLargestFailures} from "../failure/largest.js";
+import type {GrowthForecast} from "../growth/forecast.js";
+import {buildOrderBom} from "../growth/order-bom.js";
+import {sumWorkloadLicenses} from "../growth/workload-licenses.js";
+import {computeHostingCost, type HostingCost} from "./hosting-cost.js";
+import {getLayoutTitle} from "./layout-title.js";
+
+export interface ColumnFigures extends DesignFigures {
+  /** The name of the layout, such as "Regional with failover". */
+  readonly layout: string;
+  /** It is `undefined` without prices. */
+  readonly cost: HostingCost | undefined;
+  /** The amortized monthly cost of each region, and of what is in none, in the plan's currency. */
+  readonly regionCosts: readonly {readonly name: string; readonly amount: number}[];
+  /** A phrase such as "Includes hypervisor licenses, excludes platform licenses". */
+  readonly licenses: string;
+  /** What the workload clusters' licenses cost over the horizon, in USD. The TCO excludes it. */
+  readonly workloadLicensesUsd: number;
+  /** The managed control plane fees of the workload clusters, in USD per month. The TCO excludes them. */
+  readonly workloadFeesUsd: number;
+  readonly isApproved: boolean;
+  /** The upfront cost of the approved order in USD, or 0. */
+  readonly approvedUsd: number;
+  /** The workload clusters that its management clusters can manage. */
+  readonly capacity: number;
+  /** The ISO date on which it adds a management cluster, or `undefined` if it adds none within the horizon. */
+  readonly nextCluster: string | undefined;
+  /** It is `undefined` for a step of a drag. */
+  readonly outlook: ColumnOutlook | undefined;
+}
+
+export interface ColumnOutlook extends LargestFailures {
+  /** The region whose loss `regionFailure` describes. */
+  readonly region: string;
+  /** The title of the risk that could change the decision, or "". Amounts are in USD. */
+  readonly risk: string;
+}
+
+/** Each failure plans its survivors, so only the most exposed management clusters are tested. */
+const MAX_TESTED_HUBS = 3;
+
+/** @param region the region that fails, or `undefined` to skip the failures and the risks, which take the longest */
+export function measureColumn(forecast: GrowthForecast, region?: string): ColumnFigures {
+  const {bomPlan, plan, catalog, money, scaleOuts} = forecast;
+  const {scenario} = plan;
+  const regions = groupBom(buildOrderBom({bomPlan, money}, getDisplayCurrency(scenario)), "region");
+  return {
+    ...measureDesign(bomPlan, catalog),
+    layout: getLayoutTitle(forecast).layout,
+    cost: computeHostingCost(forecast),
+    regionCosts: regions.map(({name, amortized}) => ({name, amount: amortized})),
+    licenses: describeLicenses(plan),
+    workloadLicensesUsd: sumWorkloadLicenses(forecast),
+    workloadFeesUsd: estimateWorkloadFees(plan, catalog),
+    isApproved: Boolean(scenario.approved),
+    approvedUsd: sum(scenario.approved?.order ?? [], ({upfront}) => upfront),
+    capacity: countManageableClusters(plan),
+    nextCluster: scaleOuts[0]?.date,
+    outlook: region === undefined ? undefined : assessOutlook(forecast, region)
+  };
+}
+
+function assessOutlook(forecast: GrowthForecast, region: string): ColumnOutlook {
+  const decisive = listDesignRisks(forecast).find(({kind}) => kind === "decisive");
+  return {
+    ...summarizeLargestFailures(forecast.plan, forecast.catalog, MAX_TESTED_HUBS, region),
+    region,
+    risk: splitSentences(decisive?.text ?? "")[0] ?? ""
+  };
+}

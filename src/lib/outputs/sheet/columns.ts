@@ -1,0 +1,63 @@
+// Defines the comparison sheet as pages and files get it, and decides which of its columns can be ranked.
+
+import type {DesignAssessment} from "../../analyses/designs/assessment/assess.js";
+import type {ColumnFigures} from "../../analyses/queries/column.js";
+import type {Currency} from "../../common/text/currency.js";
+
+export interface Column {
+  /** No other column has the same name. */
+  readonly name: string;
+  /** What its name does not say, such as its hubs or its terms. */
+  readonly caption: string;
+  readonly isSelected: boolean;
+  readonly isRecommended: boolean;
+  /** Why the option does not apply to this fleet, or "". It then has no figures. */
+  readonly problem: string;
+  /** The facts that it does not share with the plan, such as "fleet" and "prices". */
+  readonly ownFacts: readonly string[];
+  /** The failure that the plan must survive and this option is not sized for, such as "a region", or "". */
+  readonly unsurvived: string;
+  readonly figures: ColumnFigures | undefined;
+}
+
+export interface ComparisonSheet<Each extends Column = Column> {
+  readonly columns: readonly Each[];
+  readonly currency: Currency;
+  /** The fleet's regions, and the one whose failure the columns show. */
+  readonly regions: readonly string[];
+  readonly failedRegion: string;
+  /** The price of the WAN in USD per Mbit/s and month. It is "none" if it is missing, and absent if a cloud bills it. */
+  readonly wanPrice: number | "none" | undefined;
+}
+
+export const getSelectedColumn = <Each extends Column>({columns}: ComparisonSheet<Each>): Each =>
+  columns.find(({isSelected}) => isSelected) as Each;
+
+/** Returns a column's costs. An option that stops working is no saving, so it has none unless it is selected. */
+export function getDesign({figures, isSelected}: Column): DesignAssessment | undefined {
+  const design = figures?.cost?.design;
+  return design?.fault && !isSelected ? undefined : design;
+}
+
+/** Returns a column's TCO in whole units of the sheet's currency. */
+export function getTco(column: Column, {rate}: Currency): number | undefined {
+  const design = getDesign(column);
+  return design && Math.round(design.tco * rate);
+}
+
+/** Returns whether two columns price the same fleet over the same months, so that their difference is a saving. */
+export function isComparable(a: Column, b: Column): boolean {
+  const describe = (column: Column) => {
+    const {figures, ownFacts} = column;
+    if (!figures?.cost || !getDesign(column)?.isPriced || ownFacts.length) return undefined;
+    return `${figures.cost.money.months} ${figures.isApproved}`;
+  };
+  return describe(a) !== undefined && describe(a) === describe(b);
+}
+
+/** Lists the requirements that a column misses, or else the reason why it does not work. Amounts are in USD. */
+export function listShortfalls({figures, unsurvived}: Column): string[] {
+  const {fault = "", misses = []} = figures?.cost?.design ?? {};
+  if (fault) return [`Cannot be used. ${fault}`];
+  return [...(unsurvived ? [`Not sized for the loss of ${unsurvived}`] : []), ...misses.map(({summary}) => summary)];
+}
