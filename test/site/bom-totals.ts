@@ -3,6 +3,9 @@
 import {csvParse, sum} from "d3";
 import type {Page} from "playwright-core";
 
+/** Selects the figures in the Total row of the BOM page. */
+export const TOTAL_CELLS = "#nodes tfoot td.numeric";
+
 /** Returns the sums of the columns that the table also totals, in whole units. The table omits a column whose total is zero. */
 export function totalsInFile(csv: string, currency = "USD"): number[] {
   const rows = csvParse(csv.slice(1));
@@ -12,7 +15,7 @@ export function totalsInFile(csv: string, currency = "USD"): number[] {
 }
 
 export async function totalsOnScreen(page: Page): Promise<number[]> {
-  const cells = await page.locator("#lines tfoot td.figure").allTextContents();
+  const cells = await page.locator(TOTAL_CELLS).allTextContents();
   return cells.map(parseTotal);
 }
 

@@ -1,20 +1,17 @@
 import {describe, expect, test} from "vitest";
 import {totalsInFile, totalsOnScreen} from "./bom-totals.js";
-import {exportBom, goTo, visit} from "./browser.js";
+import {dragSlider, exportBom, goTo, visit} from "./browser.js";
 import {waitForCurrentResults} from "./rendering.js";
 
 describe("the main path", () => {
   test("dragging a slider changes the BOM, and the CSV matches the screen", async () => {
     const {page, problems} = await visit("?clusters=100");
     await goTo(page, "BOM");
-    await page.locator("#lines summary").click();
     await waitForCurrentResults(page);
     const readVcpu = async () => (await totalsOnScreen(page))[1] ?? Number.NaN;
     const before = await readVcpu();
 
-    const slider = page.getByRole("slider").first();
-    const {width = 0, height = 0} = (await slider.boundingBox()) ?? {};
-    await slider.dragTo(slider, {targetPosition: {x: 0.75 * width, y: height / 2}, steps: 3});
+    await dragSlider(page.getByRole("slider").first(), 0.75);
     await expect.poll(readVcpu).toBeGreaterThan(before);
     await waitForCurrentResults(page);
 

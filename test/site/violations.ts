@@ -6,7 +6,7 @@ import {waitForCurrentResults} from "./rendering.js";
 
 /** Returns the accessibility violations on the page, for all axe rules or only the given ones. */
 export async function findAxeViolations(page: Page, rules?: string[]): Promise<string[]> {
-  // axe would report a target that is half hidden by the bar as too small, and a dimmed figure as too faint.
+  // axe would report a target that is half hidden by the header as too small, and a dimmed figure as too faint.
   await page.evaluate(() => scrollTo(0, 0));
   await waitForCurrentResults(page);
 
