@@ -2,6 +2,7 @@
 
 import {sum} from "d3-array";
 import {formatCount, formatList, upperFirst} from "../../common/text/format.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
 import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
 import {hasOwnedPools, listNodePoolResizes, planInstalledNodes} from "../../model/plan/existing-design.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
@@ -30,7 +31,7 @@ export function judgeRunningCluster({current, catalog}: GrowthForecast): Running
   const {pools, limits} = measure(0).violations;
   const needsAnotherCluster = current.management.clusters > (planInstalledNodes(current)?.management.clusters ?? 1);
   if (limits.length && needsAnotherCluster) return "too-small";
-  if (!pools.length) return "fits";
+  if (!pools.length) return lacksSpareControlPlane(scenario) ? "not-redundant" : "fits";
 
   // Every pool is sized with one node down, so one more node stands for all of them being up. Replicas that must not
   // share a node, and NKP's own default pool, still run.
@@ -39,6 +40,12 @@ export function judgeRunningCluster({current, catalog}: GrowthForecast): Running
     ({role, resource}) => overloaded.includes(role) && resource !== "nodes"
   );
   return isTooSmall ? "too-small" : "not-redundant";
+}
+
+/** etcd keeps its quorum with one node down only if it has three. Without etcd, a second node is enough. */
+function lacksSpareControlPlane(scenario: Scenario): boolean {
+  const controlPlane = listExistingNodeGroups(scenario).find(({role}) => role === "control-plane");
+  return controlPlane !== undefined && controlPlane.nodes < (scenario.etcdNodes === "own" ? 2 : 3);
 }
 
 /** States the verdict and what the BOM adds, such as "Your 7 nodes are too small. Add 2 workers". */
@@ -56,7 +63,9 @@ export function describeRunningCluster(verdict: RunningVerdict, forecast: Growth
 
   const tooSmall = isOne ? "is too small" : "are too small";
   const notRedundant = isOne ? "runs, but is not N+1" : "run, but are not N+1";
-  return [`${nodes} ${verdict === "too-small" ? tooSmall : notRedundant}`, change].filter(Boolean).join(". ");
+  // The BOM keeps the number of control plane nodes, so no order explains that verdict.
+  const detail = change || (lacksSpareControlPlane(scenario) && "The control plane has no spare");
+  return [`${nodes} ${verdict === "too-small" ? tooSmall : notRedundant}`, detail].filter(Boolean).join(". ");
 }
 
 function describeChange({current, plan: ordered, catalog}: GrowthForecast): string {
