@@ -2,8 +2,8 @@
 // the drawn fleets. With SEED=7, it draws other fleets, and each check gets more of them.
 
 import {describe, expect, test} from "vitest";
-import {getErrorMessage} from "../../src/lib/common/text/parse.js";
 import {buildForecastHeadline} from "../../src/lib/analyses/growth/headline.js";
+import {getErrorMessage} from "../../src/lib/common/text/parse.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {fixedMachineLimit} from "../support/machine-limit.js";
 import {tries} from "../support/tries.js";

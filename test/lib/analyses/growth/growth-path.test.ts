@@ -13,7 +13,6 @@ function buildMonths(...changes: Partial<MonthlyManagementPlaneSize>[]): Monthly
   const fleet = {clusters: 1_800, machines: 45_000, tier: "xl", managementClusters: 6, problem: ""} as const;
   return changes.map((change, index) => ({
     ...fleet,
-    startingClusters: change.managementClusters ?? fleet.managementClusters,
     date: `2027-0${index + 1}-01`,
     ...change
   }));
@@ -47,8 +46,6 @@ describe("the message about the next change that fleet growth requires", () => {
   });
 
   test("reports no additional management clusters if the fleet shrinks", () => {
-    expect(describeNextRequiredChange(buildMonths({}, {managementClusters: 3}))).toMatch(
-      /no additional .* February 2027/
-    );
+    expect(describeNextRequiredChange(buildMonths({}, {managementClusters: 3}))).toMatch(/No new .* February 2027/);
   });
 });

@@ -27,13 +27,16 @@ describe("findNextCluster", () => {
   });
 
   test.each(Object.entries(referenceCases))(
-    "lies where the map has more management clusters, for the %s",
+    "lies on the map's border to more management clusters, for the %s",
     (_, draw) => {
       const {input, today} = draw();
       const forecast = forecastGrowth(input, getCatalog(input), today);
       const {clusters = 0, machines = 0} = findNextCluster(forecast) ?? {};
       const settings = {...withoutFleetSize(input), classes: forecast.bomPlan.inputs.classes};
-      const [cell] = planFleetSizesForScaleMap(settings, [{clusters, machines}], forecast.catalog, false);
+      const smaller = {clusters: Math.round(0.99 * clusters), machines: Math.round(0.99 * machines)};
+      const fleets = [smaller, {clusters, machines}];
+      const [before, cell] = planFleetSizesForScaleMap(settings, fleets, forecast.catalog, false);
+      expect(before?.managementClusters).toBe(forecast.plan.management.clusters);
       expect(cell?.managementClusters).toBeGreaterThan(forecast.plan.management.clusters);
     }
   );

@@ -1,5 +1,9 @@
 import {describe, expect, test} from "vitest";
-import {renderMessage, renderMessageParts} from "../../../../src/lib/common/text/message-template.js";
+import {
+  findTemplateProblem,
+  renderMessage,
+  renderMessageParts
+} from "../../../../src/lib/common/text/message-template.js";
 
 describe("message templates", () => {
   test("substitute numbers, strings and lists for placeholders", () => {
@@ -54,5 +58,27 @@ describe("message templates", () => {
     expect(
       renderMessageParts("[{disks} disks, ]{nodes node|nodes} left", (name) => (name === "nodes" ? 22 : undefined))
     ).toEqual([{text: "22", name: "nodes"}, {text: " nodes"}, {text: " left"}]);
+  });
+});
+
+describe("findTemplateProblem", () => {
+  test.each([
+    "{clusters cluster is|clusters are} in {regions or}.",
+    "It runs [for {hours hour|hours}|forever][ in {region}].",
+    "It takes [{nodes node|nodes}&{vcpu} vCPU].",
+    "Run kubectl get pods | wc -l"
+  ])("accepts %j", (template) => {
+    expect(findTemplateProblem(template)).toBe("");
+  });
+
+  test.each([
+    ["It [supports {clusters}[ with {managers}], limited by|is too small:] {bottleneck}.", /inside another/],
+    ["It has {clusters cluster}.", /malformed placeholder/],
+    ["It has {clusters.", /malformed placeholder/],
+    ["It runs[ in {region}.", /without its partner/],
+    ["It runs in {region}].", /without its partner/],
+    ["It runs for {time}|forever.", /outside an optional section/]
+  ])("rejects %j", (template, problem) => {
+    expect(findTemplateProblem(template)).toMatch(problem);
   });
 });

@@ -27,6 +27,12 @@ describe("catalog loading", () => {
     );
   });
 
+  test("rejects a message whose template would show its syntax", async () => {
+    await expect(
+      loadEditedCatalog("text/messages/growth.csv", "runs out of {bottleneck}.", "runs out[ of [{bottleneck}]].")
+    ).rejects.toThrow(/growth\.csv row \d+, column text: has an optional section inside another/);
+  });
+
   test("rejects a lower bound that exceeds its upper bound", async () => {
     await expect(
       loadEditedCatalog("guide/bill.csv", "3,3,,,4,6,16,24", "3,3,,,7,6,16,24")
