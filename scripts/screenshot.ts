@@ -38,6 +38,8 @@ const isScreenCurrent = () =>
     (element) => !element.checkVisibility() || element.getBoundingClientRect().top >= innerHeight
   );
 
+const hasAllBars = () => document.querySelector(".stops i") && !document.querySelector(".stops .outdated");
+
 const site = await serveSite();
 const browser = await launchBrowser();
 
@@ -47,8 +49,8 @@ for (const {name, address, height, selector} of screenshots) {
   await page.clock.setSystemTime(TODAY);
   await page.goto(site + address);
 
-  // Nothing is marked as busy until the page's code runs, so wait for a result first: the bands under a slider.
-  await page.locator(".zones", {hasText: "cluster"}).first().waitFor();
+  // Nothing is marked as busy until the page's code runs, so wait for a result first: the sliders' bars.
+  await page.waitForFunction(hasAllBars);
   await page.waitForFunction(isScreenCurrent);
   if (selector) await page.locator(".fact-bar").nth(2).waitFor();
 

@@ -9,12 +9,13 @@ import {type BenchmarkResult, getMedian, measureAlternately} from "./measurement
 import {conditions, openFleet, type Site} from "./page.js";
 import type {DatedPlan} from "./workloads.js";
 
-const STOPS = 31;
+/** The Clusters slider has 20 stops above the baseline. Its last stop would move the track of the reference commit. */
+const STOPS = 19;
 const DRAG_MS = 2_000;
-const MAX_RATIO = 1.1;
-const MAX_PREPARED_RATIO = 0.8;
-/** After a release, a second forecast tests the baseline's order. The reference commit has none. */
-const MAX_RELEASE_RATIO = 1.3;
+const MAX_RATIO = 1;
+/** A first drag starts once the bars are drawn, so its stops are prepared. Those of the reference commit are not. */
+const MAX_FIRST_DRAG_RATIO = 0.5;
+/** The width of the reference commit's native thumb. */
 const THUMB_PX = 18;
 
 interface Drag {
@@ -28,7 +29,7 @@ interface Drag {
 
 /** Records a drag until the slider is released. Unlike CLS, the layout shift includes what follows an input. */
 const recordDrag = `void (window.drag = new Promise((resolve) => {
-  const readHeadline = () => document.querySelector(".answer").textContent;
+  const readHeadline = () => [...document.querySelectorAll("h1, .lead")].map((part) => part.textContent).join();
   const findFigures = (name) => [...document.querySelectorAll(".key-figures dt")]
     .filter((term) => name.test(term.textContent)).map((term) => term.parentElement);
   const readTco = () => findFigures(/TCO/)[0]?.querySelector("b").textContent;
@@ -38,7 +39,7 @@ const recordDrag = `void (window.drag = new Promise((resolve) => {
     if (target.type !== "range" || !timesSteps) return;
     const [start, before] = [performance.now(), readHeadline()];
     const ms = (await paintedWhen(() => readHeadline() !== before)) - start;
-    const current = findFigures(/TCO|runway/).filter((figure) => !figure.closest("[aria-busy=true]"));
+    const current = findFigures(/TCO|runway/i).filter((figure) => !figure.closest("[aria-busy=true]"));
     drag.steps.push({ms, isCurrent: current.length === 2});
   };
   let tco = readTco();
@@ -68,8 +69,9 @@ async function drag(page: Page, stops: number, timesSteps = true): Promise<Drag>
   const {x, y, stepPx} = await page.evaluate<Record<"x" | "y" | "stepPx", number>>(`(() => {
     const slider = document.querySelector("input[type=range]");
     const {x, y, width, height} = slider.getBoundingClientRect();
-    const scale = (width - ${THUMB_PX}) / (slider.max - slider.min);
-    return {x: x + ${THUMB_PX / 2} + scale * (slider.value - slider.min), y: y + height / 2, stepPx: scale * slider.step};
+    const thumb = document.querySelector(".track .thumb")?.offsetWidth ?? ${THUMB_PX};
+    const scale = (width - thumb) / (slider.max - slider.min);
+    return {x: x + thumb / 2 + scale * (slider.value - slider.min), y: y + height / 2, stepPx: scale * slider.step};
   })()`);
   await page.evaluate(`window.timesSteps = ${timesSteps}; ${recordDrag}`);
   await page.mouse.move(x, y);
@@ -98,7 +100,6 @@ export async function timeDrags(
     .locator("input[type=range]")
     .first()
     .evaluate(({max, step, value}: HTMLInputElement) => ({max, step, value}));
-  // The end of the track would move its range.
   const stops = Math.min(STOPS, (Number(max) - Number(value)) / Number(step) - 1);
   const first = await drag(page, stops);
   await page.evaluate("whenIdle()");
@@ -112,7 +113,10 @@ function timeToggle(page: Page): Promise<number> {
   return page.evaluate<number>(`(async () => {
     const readFigures = () => document.querySelector(".key-figures").textContent;
     const [start, before] = [performance.now(), readFigures()];
-    document.querySelector("#architecture button[value=guide]").click();
+    // The reference commit has buttons instead of a list.
+    const method = document.querySelector("select[aria-label='Sizing method']");
+    if (method) Object.assign(method, {value: "guide"}).dispatchEvent(new Event("change", {bubbles: true}));
+    else document.querySelector("#architecture button[value=guide]").click();
     return (await paintedWhen(() => readFigures() !== before && ${conditions.keyFigures})) - start;
   })()`);
 }
@@ -163,13 +167,13 @@ export async function* benchmarkDrags(
   yield {
     name: "Median slider step, Overview, first drag",
     unit: "ms",
-    maxRatio: MAX_RATIO,
+    maxRatio: MAX_FIRST_DRAG_RATIO,
     values: getStepTimes("first", 0.5)
   };
   yield {
     name: "Median slider step, Overview, prepared stops",
     unit: "ms",
-    maxRatio: MAX_PREPARED_RATIO,
+    maxRatio: MAX_RATIO,
     values: getStepTimes("prepared", 0.5)
   };
   yield {name: "Median slider step, BOM", unit: "ms", maxRatio: MAX_RATIO, values: getStepTimes("bom", 0.5)};
@@ -177,7 +181,7 @@ export async function* benchmarkDrags(
   yield {
     name: "Slider release until every figure on screen is current",
     unit: "ms",
-    maxRatio: MAX_RELEASE_RATIO,
+    maxRatio: MAX_RATIO,
     values: getMedians(({first}) => first.releaseMs)
   };
   if (isNutanix)

@@ -39,7 +39,7 @@ export async function* benchmarkFleetTable(
 
   const editTimes = await measureAlternately(ROWS, isQuick ? 1 : 3, async (rows) => {
     const page = await openFleet(browser, site, "", createTable(rows));
-    await page.getByRole("button", {name: "Fleet table", exact: true}).click();
+    await page.getByRole("button", {name: /^Fleet table/}).click();
     const times: number[] = [];
     for (const added of isQuick ? [10] : [10, 20, 30, 40, 50]) {
       await page.getByLabel("team-0 in Frankfurt: Clusters").fill(String(CLUSTERS / rows + added));
@@ -53,7 +53,7 @@ export async function* benchmarkFleetTable(
 }
 
 const commitEdit = `(async () => {
-  const readHeadline = () => document.querySelector(".answer").textContent;
+  const readHeadline = () => [...document.querySelectorAll("h1, .lead")].map((part) => part.textContent).join();
   const [start, before] = [performance.now(), readHeadline()];
   document.activeElement.blur();
   return (await paintedWhen(() => readHeadline() !== before)) - start;

@@ -21,11 +21,11 @@ interface Workload {
 }
 
 const workloads: readonly Workload[] = [
-  {work: "totals", label: "Public plan(), totals and cost", rounds: 15, maxRatio: 1.1},
+  {work: "totals", label: "Public plan(), totals and cost", rounds: 15, maxRatio: 1},
   {work: "plan", label: "Public plan(), serialized", rounds: 15},
-  {work: "forecast", label: "36-month forecast", rounds: 25, maxRatio: 1.1},
-  {work: "approved", label: "Forecast of an approved plan", rounds: 15, maxRatio: 1.15},
-  {work: "search", label: "Design search", rounds: 7, maxRatio: 1.1},
+  {work: "forecast", label: "36-month forecast", rounds: 25, maxRatio: 1},
+  {work: "approved", label: "Forecast of an approved plan", rounds: 15, maxRatio: 1},
+  {work: "search", label: "Design search", rounds: 7, maxRatio: 1},
   {work: "survive", label: "Design search with --survive management-cluster", rounds: 5},
   {work: "risk", label: "risk() with 500 draws", rounds: 5}
 ];

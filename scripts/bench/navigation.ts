@@ -10,8 +10,8 @@ import {copySite, formatLink, pageScript, type Site} from "./page.js";
 const PRESS_MS = 80;
 const tour = ["bill", "cost", "layouts"];
 const cases = [
-  {name: "hovered for 300 ms", hoverMs: 300, maxRatio: 1.85},
-  {name: "not hovered", hoverMs: 0, maxRatio: 1.15}
+  {name: "hovered for 300 ms", hoverMs: 300, maxRatio: 1},
+  {name: "not hovered", hoverMs: 0, maxRatio: 1}
 ];
 
 /** Gives each page `headlineMs`, the time since the click that opened it. */

@@ -28,6 +28,7 @@ export const conditions = {
   layouts: `document.querySelector(".layouts .bar-meter") && document.querySelector("#failures table") && isScreenCurrent()`,
   cost: `document.querySelector("#books table") && isScreenCurrent()`,
   complete: `document.querySelector("main.has-scenario table") && isScreenCurrent()`,
+  bars: `document.querySelector(".stops i") && !document.querySelector(".stops .outdated")`,
   coarseMap: `document.querySelector(".chart svg") && /^(Refining|$)/.test(${readMapStatus})`,
   completeMap: `document.querySelector(".chart svg") && ${readMapStatus} === ""`
 } as const;
@@ -129,7 +130,10 @@ export async function newPage(browser: Browser, viewport = screen, today?: strin
   return page;
 }
 
-/** Opens a page and waits until it is idle. Throws unless it shows the plan, so that no other scenario is measured. */
+/**
+ * Opens a page and waits until it is idle, with the sliders' bars drawn. Throws unless it shows the plan, so that no
+ * other scenario is measured.
+ */
 export async function openFleet(
   browser: Browser,
   site: Site,
@@ -140,6 +144,7 @@ export async function openFleet(
   const page = await newPage(browser, screen, today);
   await page.goto(formatLink(site, path, plan));
   await page.evaluate("whenIdle()");
+  await page.evaluate(`paintedWhen(() => !document.querySelector(".stops .outdated"))`);
   const clusters = await page.inputValue(".slider input");
   const problems = await page.textContent(".link-message");
   if (problems || clusters !== formatNumber(completeScenario(plan, catalog).clusters))

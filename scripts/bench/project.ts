@@ -13,13 +13,13 @@ export async function* benchmarkProject({roots, isQuick}: BenchmarkRun): AsyncIt
 
   const install = await measure("npm ci");
   const build = await measure("npm run build");
-  yield {name: "npm run build, CPU", unit: "s", maxRatio: 1.1, values: build};
+  yield {name: "npm run build, CPU", unit: "s", maxRatio: 1, values: build};
   if (isQuick) return;
 
   // The tests reuse the build, which they would otherwise run themselves.
   const test = await measure("npm test");
   const values = clones.map((_, index) => sum([install, build, test], (times) => times[index]));
-  yield {name: "npm ci && npm test, CPU", unit: "s", maxRatio: 1.35, values};
+  yield {name: "npm ci && npm test, CPU", unit: "s", maxRatio: 1, values};
 }
 
 function cloneCheckout(root: string): string {
