@@ -114,8 +114,8 @@ describe("the Cost page", () => {
     "shows the same costs as the Overview and its own tables for %s",
     async (query) => {
       const isOnExistingHosts = !query.includes("metal3");
-      const headlined = isOnExistingHosts ? AMORTIZED : MONTHLY;
-      const onOverview = await moneyFigures((await visit(query)).page, UPFRONT, headlined, TCO);
+      const headlined = isOnExistingHosts ? AMORTIZED : UPFRONT;
+      const onOverview = await moneyFigures((await visit(query)).page, headlined, TCO);
       const {page} = await visit(`pages/cost${query}`);
       await openAll(page, "#uncertainty");
       const [upfront, monthly, amortized = 0, tco = 0, budget] = await moneyFigures(
@@ -126,7 +126,7 @@ describe("the Cost page", () => {
         TCO,
         BUDGET
       );
-      expect([upfront, isOnExistingHosts ? amortized : monthly, tco]).toEqual(onOverview);
+      expect([isOnExistingHosts ? amortized : upfront, tco]).toEqual(onOverview);
       expect(budget).toBeGreaterThan(tco);
 
       for (const name of ["Cost by tier", "Cost by region"]) {

@@ -78,7 +78,7 @@ describe("the Layouts page", () => {
     await page.keyboard.press("Tab");
 
     await openPage("Overview");
-    expect(await readHeadline(page)).toContain("2 management clusters");
+    expect(await readHeadline(page)).toMatch(/in 2 regions One management cluster per region/);
     await openPage("Decision memo");
     expect(await page.getByRole("textbox", {name: "Rationale"}).inputValue()).toBe("Smaller blast radius");
     expect(problems).toEqual([]);
@@ -119,7 +119,7 @@ describe("requirements on the Layouts page", () => {
     const query = "clusters=300&provider=azure&centraliseMetrics=true&budget=7000&horizon=12";
     const {page, problems} = await visit(`pages/layouts?${query}`);
     await waitForCurrentResults(page);
-    expect(await page.locator(".budget-limit").first().textContent()).toMatch(/^Budget covers \d+$/);
+    expect(await page.locator(".budget-limit").first().textContent()).toMatch(/^Budget: \d+$/);
     expect(await page.locator(".budget-mark").first().isVisible()).toBe(true);
 
     await page.getByRole("heading", {name: "Ways to save"}).click();

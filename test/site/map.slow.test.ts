@@ -44,7 +44,7 @@ describe("the map", () => {
     const change = (toNumber(after) - toNumber(before)).toLocaleString("en-US");
     expect(await page.locator(".what-if-price").textContent()).toContain(`${after}, +$${change} from the baseline`);
 
-    await page.locator(".baseline-strip").getByRole("button", {name: "Undo"}).click();
+    await page.locator(".plan-state").getByRole("button", {name: "Undo"}).click();
     await expect.poll(() => readMap(page)).toContain("manages 74");
     expect(problems).toEqual([]);
   });

@@ -1,6 +1,8 @@
 /** Replays the meetings that once went wrong. `replay()` checks every step, and fails on any fault. */
 
 import {describe, expect, test} from "vitest";
+import {openFleetTable} from "./browser.js";
+import {changePage} from "./walk/action.js";
 import {replay} from "./walk/walk.js";
 
 test.each([
@@ -19,7 +21,7 @@ test.each([
   await replay(script);
 });
 
-test.each(["Bank; approve; remove-region 1", "Retailer; approve; hardware Existing hosts"])(
+test.each(["Bank; approve; remove-region 1", "Retailer; approve; hardware Existing hosts; page Overview"])(
   "approved servers are no saving: %s",
   async (script) => {
     // The change can lower the cost by itself, but the unused servers stay in the TCO.
@@ -32,7 +34,7 @@ test.each(["Bank; approve; remove-region 1", "Retailer; approve; hardware Existi
 
 test("after an approval, the fleet table is clear of its message, and asks for no second payment", async () => {
   const meeting = await replay("Retailer; add-row; approve; remove-row Remove group-2");
-  await meeting.page.getByRole("button", {name: "Fleet table", exact: true}).click();
+  await openFleetTable(meeting.page);
   const result = meeting.find(".fleet-sheet .result", "/month");
   expect(await result.innerText()).not.toContain("upfront");
 });
@@ -44,15 +46,23 @@ test("a chosen layout is still named after it becomes the baseline", async () =>
 describe("chosen hardware", () => {
   test("is named on the first screen, and disables the controls that it overrides", async () => {
     const meeting = await replay("Bank; lock; pin; page Overview; clusters 100; check leftovers");
-    const controls = [meeting.page.getByRole("switch", {name: "Controllers"}), meeting.find("button", /^Bare metal$/)];
-    expect(meeting.now.alert).toContain("Hardware is locked");
-    for (const control of controls)
-      expect([await control.isDisabled(), await control.getAttribute("title")]).toEqual([true, "Hardware is locked"]);
+    const {page, now} = meeting;
+    const controls = {
+      BOM: meeting.find("button", /^Bare metal$/),
+      Overview: page.getByRole("switch", {name: "Dedicated etcd"})
+    };
+    async function expectControls(state: readonly [isDisabled: boolean, title: unknown]): Promise<void> {
+      for (const [title, control] of Object.entries(controls)) {
+        await changePage(page, title);
+        expect([await control.isDisabled(), (await control.getAttribute("title")) ?? ""], title).toEqual(state);
+      }
+    }
+    expect(now.alert).toContain("Hardware is locked");
+    await expectControls([true, "Hardware is locked"]);
 
     await meeting.find(".pool-alert button", "Unlock").click();
-    expect((await meeting.lookAtTop()).figures.tco).toBeLessThan(Number(meeting.now.figures.tco));
-    await meeting.reveal("#bill");
-    for (const control of controls) expect(await control.isDisabled()).toBe(false);
+    expect((await meeting.lookAtTop()).figures.tco).toBeLessThan(Number(now.figures.tco));
+    await expectControls([false, expect.not.stringContaining("locked")]);
   });
 
   test("stays on another hypervisor, which may need more of it", async () => {
@@ -65,9 +75,9 @@ describe("chosen hardware", () => {
   });
 
   test.each([
-    ["Bank; lock; page Overview; tier small", "locked"],
+    ["Bank; lock; page Overview; tier Small", "locked"],
     [
-      "Bank; pool Observability~node size=16x32; pin; page Overview; provider gcp; tier xl; check leftovers",
+      "Bank; pool Observability~node size=16x32; pin; page Overview; provider gcp; tier XL; check leftovers",
       "You chose"
     ]
   ])("ends with a scale tier: %s", async (script, alert) => {

@@ -75,8 +75,8 @@ test("a link from 0.8.0 keeps a count that prices chose, as a setting", async ()
   const {page, problems} = await visit(
     "?clusters=2279&machines=13674&basis=demand&platform=acm&provider=vsphere&centraliseMetrics=true&hosts=new&v=15"
   );
-  expect(await readHeadline(page)).toMatch(/3 management clusters.*at least 3/);
-  await page.locator(".zones", {hasText: "management cluster"}).first().waitFor();
+  expect(await readHeadline(page)).toContain("3 management clusters");
+  await expect.poll(() => readText(page, "#layouts")).toContain("at least 3");
 
   await expect.poll(async () => (await readAddress(page)).minManagementClusters).toBe(3);
   await reload(page);

@@ -1,6 +1,7 @@
 // Defines one kind of step in a meeting, and builds the kinds that several controls share.
 
-import {openDrawer} from "../browser.js";
+import type {Page} from "playwright-core";
+import {goTo, openDrawer} from "../browser.js";
 import type {Meeting} from "./meeting.js";
 
 export interface Action {
@@ -18,6 +19,11 @@ export interface Action {
   readonly setsBaseline?: true;
   /** It is set if one Undo need not revert it. */
   readonly skipsUndo?: true;
+}
+
+export async function changePage(page: Page, title: string): Promise<void> {
+  const {pathname} = new URL(page.url());
+  await Promise.all([page.waitForURL((url) => url.pathname !== pathname), goTo(page, title)]);
 }
 
 export const clickButton = (selector: string, text = ""): Action => ({
@@ -44,10 +50,10 @@ export function changeSetting(selector: string, values: readonly (string | numbe
   };
 }
 
-export function pressSegment(label: string): Action {
+export function pressSegment(label: string, on: string): Action {
   const buttons = `main [aria-label="${label}"] button`;
   return {
-    on: "Overview",
+    on,
     list: (meeting) => meeting.listEnabled(`${buttons}[aria-pressed=false]`),
     async run(meeting, choice) {
       const old = await meeting.find(`${buttons}[aria-pressed=true]`).innerText();
@@ -57,12 +63,19 @@ export function pressSegment(label: string): Action {
   };
 }
 
+/** A pool shows its inputs only while its row is open. */
+async function openPools(meeting: Meeting): Promise<void> {
+  const closed = meeting.find(".pool-name[aria-expanded=false]");
+  while (await closed.count()) await closed.first().click();
+}
+
 /** Edits a box or a list on the BOM page. The argument is "start of its label~end of its label=value". */
 export const editHardware = (selector: string): Action => ({
   weight: 1.5,
   on: "BOM",
-  list: (meeting) =>
-    meeting.find(`:is(${selector}):enabled`).evaluateAll((all: (HTMLInputElement | HTMLSelectElement)[]) =>
+  async list(meeting) {
+    await openPools(meeting);
+    return meeting.find(`:is(${selector}):enabled`).evaluateAll((all: (HTMLInputElement | HTMLSelectElement)[]) =>
       all.map((control) => {
         const name = control.ariaLabel?.replace(/,.*: /, "~").replace(/ \(automatic\)$/, "");
         if (!("options" in control)) return `${name}=${Number(control.value) + 2}`;
@@ -70,8 +83,10 @@ export const editHardware = (selector: string): Action => ({
         const index = options.findIndex(({text}) => text.startsWith(control.selectedOptions[0]?.text ?? ""));
         return `${name}=${(options[index + 1] ?? options.at(-1))?.value}`;
       })
-    ),
-  run(meeting, argument) {
+    );
+  },
+  async run(meeting, argument) {
+    await openPools(meeting);
     const [, start, end = start, value = ""] = /^(.*?)(?:~(.*))?=(.*)$/.exec(argument) ?? [];
     return meeting.enter(meeting.find(`:is(${selector})[aria-label^="${start}"][aria-label*="${end}"]`).first(), value);
   }

@@ -21,7 +21,8 @@ export function checkScreen(meeting: Meeting, {keepsFigures, navigates, setsBase
   meeting.report("garbage", now.garbage);
   meeting.report("blank section", now.blank);
   meeting.report("notice", now.notice);
-  meeting.report("hidden changes", now.hidesChanges && now.whatIf);
+  meeting.report("hidden changes", !now.showsWhatIf && now.whatIf);
+  meeting.report("lost what-if", now.showsWhatIf && !now.whatIf && "the address has no changes");
   meeting.report("dead end", hasNoPlan(now) && !hasNoPlan(before) && (now.error || `no TCO: ${now.lead}`));
   meeting.report("lost order", describeLostOrder(now));
 
@@ -97,7 +98,7 @@ const MAX_DISTORTION = 0.1;
 
 export const checks: Readonly<Record<string, (meeting: Meeting) => Promise<void>>> = {
   async undo(meeting) {
-    await meeting.find(".baseline-strip button", "Undo").click();
+    await meeting.find(".plan-state button", "Undo").click();
     meeting.report("undo", compareWorkbooks(meeting.before, await meeting.lookAtTop()));
     await meeting.page.keyboard.press("Control+y");
     meeting.report("redo", compareWorkbooks(meeting.now, await meeting.lookAtTop()));
@@ -128,7 +129,9 @@ export const checks: Readonly<Record<string, (meeting: Meeting) => Promise<void>
     const csv = (await exportBom(page)).trim();
     const rows = csvParse(csv);
     const monthly = "monthly" in now.figures ? {monthly: "Monthly"} : {amortized: "Amortized"};
-    for (const [key, heading] of Object.entries({vcpu: "Total vCPU", upfront: "Upfront", ...monthly})) {
+    // The Overview shows the upfront cost if there is one, and otherwise a monthly cost.
+    const cost = "upfront" in now.figures ? {upfront: "Upfront"} : monthly;
+    for (const [key, heading] of Object.entries({vcpu: "Total vCPU", ...cost})) {
       const column = rows.columns.find((name) => name.startsWith(heading)) ?? "";
       const total = sum(rows, (row) => Number(row[column]));
       meeting.report(
@@ -155,8 +158,7 @@ export const checks: Readonly<Record<string, (meeting: Meeting) => Promise<void>
 
   async leftovers(meeting) {
     const now = await meeting.reveal("h1");
-    const countTile = await meeting.find(".key-figures > div", /^\s*Management clusters/).allTextContents();
-    const top = [now.heading, now.lead, now.whatIf, now.alert, ...countTile].join(" ");
+    const top = [now.heading, now.lead, now.whatIf, now.alert].join(" ");
     const parameters = readParameters(now);
     const silent = Object.keys(leftovers).filter((key) => parameters.has(key) && !leftovers[key]?.test(top));
     if (!silent.length) return;

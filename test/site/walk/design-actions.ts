@@ -1,10 +1,11 @@
 // Defines the steps that change the design, its hardware or its prices.
 
 import {openDrawer} from "../browser.js";
-import {type Action, changeSetting, clickButton, editHardware, pressSegment} from "./action.js";
+import {type Action, changePage, changeSetting, clickButton, editHardware, pressSegment} from "./action.js";
 
-const SWITCHES = "#architecture button.switch";
-const OFFERS = ":is(.design-offer, .lead, .reasons) button.text-link, .pool-alert button";
+const SWITCHES = ".tier-table button.switch";
+const METHOD = 'select[aria-label="Sizing method"]';
+const OFFERS = ":is(.design-offer, .headline-alert, .lead, .reasons) button.text-link, .pool-alert button";
 
 export const designActions: Readonly<Record<string, Action>> = {
   toggle: {
@@ -20,8 +21,15 @@ export const designActions: Readonly<Record<string, Action>> = {
       meeting.reverse = () => toggle.click();
     }
   },
-  method: pressSegment("Sizing method"),
-  hardware: {weight: 3, ...pressSegment("Hardware")},
+  method: {
+    on: "Overview",
+    list: (meeting) => meeting.find(`${METHOD}:enabled`).locator("option:not(:checked)").allTextContents(),
+    async run(meeting, name) {
+      const old = await meeting.enter(meeting.find(METHOD), name);
+      meeting.reverse = () => meeting.enter(meeting.find(METHOD), old);
+    }
+  },
+  hardware: {weight: 3, ...pressSegment("Hardware", "BOM")},
   provider: {
     weight: 3,
     ...changeSetting("#setting-field-infrastructure-provider", [
@@ -56,7 +64,7 @@ export const designActions: Readonly<Record<string, Action>> = {
   },
   layout: {
     weight: 2,
-    on: "Overview",
+    on: "Layouts",
     async list(meeting) {
       await meeting.reveal("#layouts");
       return (await meeting.listEnabled('#layouts [aria-label^="Use "]')).map((label) =>
@@ -68,6 +76,8 @@ export const designActions: Readonly<Record<string, Action>> = {
       const button = meeting.find(`#layouts [aria-label^="Use ${name}:"]`).first();
       const row = String(await button.locator("xpath=ancestor::tr").textContent());
       await button.click();
+      await meeting.lookAtTop();
+      await changePage(meeting.page, "Overview");
       const {tco = 0} = (await meeting.lookAtTop()).figures;
       meeting.report(
         "promise",

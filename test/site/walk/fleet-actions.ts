@@ -1,6 +1,7 @@
 // Defines the steps that change the fleet: its size, growth and table.
 
 import {range} from "d3-array";
+import {choosePreset, openFleetTable} from "../browser.js";
 import {type Action, changeSetting} from "./action.js";
 import type {Meeting} from "./meeting.js";
 
@@ -15,7 +16,7 @@ const typeInto =
   };
 
 async function inTable<Result>(meeting: Meeting, work: () => Promise<Result>): Promise<Result> {
-  await meeting.page.getByRole("button", {name: "Fleet table", exact: true}).click();
+  await openFleetTable(meeting.page);
   await meeting.find(".fleet-rows").waitFor();
   const result = await work();
   await meeting.findLabeled("Close the fleet table").click();
@@ -46,7 +47,8 @@ export const fleetActions: Readonly<Record<string, Action>> = {
     async run(meeting, argument) {
       const [name = "", share] = argument.split(" ");
       const index = name === "clusters" ? 0 : 1;
-      const slider = meeting.find(".bar [type=range]").nth(index);
+      const slider = meeting.find(".slider [type=range]").nth(index);
+      await slider.scrollIntoViewIfNeeded();
       const {x = 0, y = 0, width = 0, height = 0} = (await slider.boundingBox()) ?? {};
       const from = await slider.evaluate(({value, min, max}: HTMLInputElement) => (+value - +min) / (+max - +min));
       const {mouse} = meeting.page;
@@ -59,14 +61,13 @@ export const fleetActions: Readonly<Record<string, Action>> = {
 
       // A slider has stops, so the way back to an exact count is to type it.
       const old = String(meeting.before.figures[name]);
-      meeting.reverse = () => meeting.enter(meeting.find(".bar [type=text]").nth(index), old);
+      meeting.reverse = () => meeting.enter(meeting.find(".slider [type=text]").nth(index), old);
     },
     skipsUndo: true // A pause in a drag is an undo step, and a busy machine makes pauses.
   },
   tier: {
-    list: async (meeting) =>
-      (await meeting.find(".presets select").isVisible()) ? ["small", "medium", "large", "xl"] : [],
-    run: (meeting, id) => meeting.enter(meeting.findLabeled("Scale tier"), id),
+    list: () => ["Small", "Medium", "Large", "XL"],
+    run: ({page}, label) => choosePreset(page, label),
     setsBaseline: true
   },
   growth: changeSetting('input[aria-label^="Growth rate"]', [0, 10, 35, 50]),

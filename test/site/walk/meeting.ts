@@ -3,7 +3,7 @@
 import type {Locator, Page} from "playwright-core";
 import {findPageByUrl} from "../../../src/navigation/pages.js";
 import {type Visit, visit} from "../browser.js";
-import {readScreen, type Screen, waitUntilIdle} from "./screen.js";
+import {readComparison, readScreen, type Screen, waitUntilIdle} from "./screen.js";
 
 export const TIMEOUT_MS = 240_000;
 
@@ -94,5 +94,6 @@ async function look(
 ): Promise<Screen> {
   const stuck = await page.evaluate(waitUntilIdle, {scope, timeout: TIMEOUT_MS});
   if (stuck) throw new Error(`endless calculation in ${stuck}`);
-  return page.evaluate(readScreen);
+  const screen = await page.evaluate(readScreen);
+  return {...screen, ...readComparison(screen.address)};
 }

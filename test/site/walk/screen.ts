@@ -1,8 +1,33 @@
 // Reads what a page shows. `waitUntilIdle()` and `readScreen()` run in the browser.
 
+import {parseComparison} from "../../../src/lib/analyses/compare/workbook.js";
 import {parseAddress} from "../../../src/lib/inputs/scenario/address.js";
+import {describeScenarioChanges} from "../../../src/lib/inputs/scenario/describe-changes.js";
+import {parseScenarioQuery} from "../../../src/lib/inputs/scenario/link.js";
+import {initialExampleScenario} from "../../../src/lib/inputs/scenario/scale-tiers.js";
+import {completeScenario} from "../../../src/lib/inputs/scenario/scenario.js";
+import {catalog} from "../../support/library.js";
 
-export type Screen = ReturnType<typeof readScreen>;
+/** The rail shows only that there is a what-if, so these come from the address. */
+interface Comparison {
+  /** The baseline's clusters and machines. */
+  readonly baseline: string;
+  /** The changes that a click on the what-if lists, or "" if the plan is the baseline. */
+  readonly whatIf: string;
+}
+
+export type Screen = ReturnType<typeof readScreen> & Comparison;
+
+export function readComparison(address: string): Comparison {
+  const {query} = parseAddress(new URL(address));
+  const input = query ? parseScenarioQuery(query, catalog).input : initialExampleScenario;
+  const {baseline = input} = parseComparison(query, catalog);
+  const {clusters, machines} = completeScenario(baseline, catalog);
+  return {
+    baseline: `${clusters} clusters, ${machines} machines`,
+    whatIf: describeScenarioChanges(baseline, input, catalog).join("; ")
+  };
+}
 
 /** Resolves to "" once nothing on screen is busy and the address is still, or else to the text of what stays busy. */
 export async function waitUntilIdle({scope, timeout}: {scope: string; timeout: number}): Promise<string> {
@@ -11,7 +36,7 @@ export async function waitUntilIdle({scope, timeout}: {scope: string; timeout: n
     return element.checkVisibility() && box.top < innerHeight && box.bottom >= 0;
   };
   const markers = `${scope} :is(.computing, [aria-busy=true], [data-pending], observablehq-loading)`;
-  const required = [".bar", "h1", ...(scope === "main" ? [] : [".key-figures"])];
+  const required = [".rail", "h1", ...(scope === "main" ? [] : [".key-figures"])];
   const end = Date.now() + timeout;
 
   for (let calm = 0, address = ""; calm < 3; address = location.href) {
@@ -39,13 +64,17 @@ export function readScreen() {
       .replace(/\s+/g, " ")
       .trim();
   const toNumber = (words = "") => Number(words.match(/\d[\d,.]*/)?.[0].replaceAll(",", ""));
+  const readFigure = (element: Element) => {
+    const value = element.cloneNode(true) as Element;
+    for (const delta of value.querySelectorAll(".delta")) delta.remove();
+    return toNumber(value.textContent);
+  };
   const readBox = (id: string) => toNumber(document.querySelector<HTMLInputElement>(`#field-${id}`)?.value);
 
   const figures: Record<string, number> = {clusters: readBox("workload-clusters"), machines: readBox("machines")};
   const tiles = {
-    managers: /^Management clusters/,
     vcpu: /^Compute/,
-    runway: /^Capacity runway/,
+    runway: /^Runway/,
     upfront: /^Upfront/,
     monthly: /^Monthly/,
     amortized: /^Amortized/,
@@ -53,38 +82,28 @@ export function readScreen() {
   };
   for (const {textContent, nextElementSibling: tile} of all(".key-figures dt")) {
     const [key] = Object.entries(tiles).find(([, pattern]) => pattern.test(textContent)) ?? [];
-    const value = (tile?.querySelector("b") ?? tile)?.cloneNode(true) as Element;
-    for (const delta of value.querySelectorAll(".delta")) delta.remove();
-    if (key) figures[key] ??= toNumber(value.textContent);
+    if (key && tile) figures[key] ??= readFigure(tile.querySelector("b") ?? tile);
   }
-  const inBomHeadline = {
-    vcpu: /(?<!× |[\d,])([\d,]+) vCPU/,
-    upfront: /\(CapEx\): \D*([\d,]+)/,
-    monthly: /\(OpEx\): \D*([\d,]+)/
-  };
-  for (const [key, pattern] of Object.entries(inBomHeadline)) {
-    const found = location.pathname.includes("bill") && text("h1, .lead").match(pattern);
-    if (found) figures[key] = toNumber(found[1]);
+  for (const key of ["vcpu", "upfront", "monthly"]) {
+    // A total below the screen can lag behind.
+    const [total] = all(`#nodes tfoot [data-column=${key}]`);
+    if (total && !total.closest("[aria-busy=true], [data-pending]")) figures[key] = readFigure(total) || 0;
   }
 
-  const whatIf = document.querySelector<HTMLElement>(".what-if");
-  const buttons = all(".baseline-strip button:not([aria-disabled=true])").map(({textContent}) => textContent);
+  const buttons = all(".plan-state button:not([aria-disabled=true])").map(({textContent}) => textContent);
   return {
     address: location.href,
     figures,
     heading: text("h1"),
-    lead: text(".lead, .design-offer"),
-    baseline: document.querySelector(".baseline-fleet")?.textContent,
-    whatIf: whatIf?.title ?? "",
-    hidesChanges:
-      Boolean(whatIf?.title && whatIf.scrollWidth > whatIf.clientWidth + 1) && !buttons.includes("All changes"),
+    lead: text(".lead, .headline-alert, .design-offer"),
+    showsWhatIf: buttons.some((name) => name.startsWith("What if")),
     canUndo: buttons.includes("Undo"),
     toast: text(".toast span"),
     notice: text(".link-message, .saved-message"),
     alert: text(".pool-alert"),
     error: text(".observablehq--error").slice(0, 300),
     garbage: text("main").match(/.{0,50}(\bNaN\b|\bundefined\b|\bInfinity\b|\bnull\b|\[object ).{0,50}/)?.[0],
-    blank: all("#architecture, #steps, #bill, #nodes, #forecast").find(
+    blank: all("#architecture, #steps, #bill, #nodes").find(
       (section) => !section.textContent.trim() && !section.querySelector("observablehq-loading")
     )?.id
   };

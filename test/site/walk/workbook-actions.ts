@@ -1,9 +1,9 @@
 // Defines the steps that move between pages, or act on the baseline, the options and the undo history.
 
-import {chooseFromFileMenu, goTo} from "../browser.js";
-import {type Action, clickButton} from "./action.js";
+import {chooseFromFileMenu, clickInRail} from "../browser.js";
+import {type Action, changePage, clickButton} from "./action.js";
 
-const STRIP_BUTTON = ".baseline-strip .actions > button";
+const STATE_BUTTON = ".plan-state button:not(.what-if)";
 const titles = ["Overview", "BOM", "Cost", "Orders", "Layouts", "IOPS and network", "Decision memo"];
 
 const travel = (direction: "Back" | "Forward"): Action => ({
@@ -13,17 +13,16 @@ const travel = (direction: "Back" | "Forward"): Action => ({
 });
 
 export const workbookActions: Readonly<Record<string, Action>> = {
-  pin: {weight: 2, ...clickButton(STRIP_BUTTON, "Pin"), keepsFigures: true, setsBaseline: true},
-  reset: {weight: 0.5, ...clickButton(STRIP_BUTTON, "Reset")},
+  pin: {weight: 2, ...clickButton(STATE_BUTTON, "Pin"), keepsFigures: true, setsBaseline: true},
+  reset: {weight: 0.5, ...clickButton(STATE_BUTTON, "Reset")},
   save: {
-    ...clickButton(STRIP_BUTTON, "Save"),
     async run(meeting) {
-      await meeting.find(STRIP_BUTTON, "Save").click();
+      await clickInRail(meeting.page, "Save for comparison");
       await meeting.find(".toast", "decision memo").waitFor();
     },
     keepsFigures: true
   },
-  undo: {...clickButton(STRIP_BUTTON, "Undo"), skipsUndo: true, setsBaseline: true},
+  undo: {...clickButton(STATE_BUTTON, "Undo"), skipsUndo: true, setsBaseline: true},
   redo: {
     weight: 8,
     list: ({steps}) => (steps.at(-1) === "undo" ? [""] : []),
@@ -32,10 +31,7 @@ export const workbookActions: Readonly<Record<string, Action>> = {
   },
   page: {
     list: (meeting) => titles.filter((title) => title !== meeting.title),
-    async run({page}, title) {
-      const {pathname} = new URL(page.url());
-      await Promise.all([page.waitForURL((url) => url.pathname !== pathname), goTo(page, title)]);
-    },
+    run: ({page}, title) => changePage(page, title),
     navigates: true
   },
   back: {weight: 1.5, ...travel("Back")},
