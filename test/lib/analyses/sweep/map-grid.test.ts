@@ -87,14 +87,14 @@ describe("scale map cell lookup", () => {
 });
 
 describe("the plan summary for a map cell", () => {
-  test("adds a management cluster per region once each passes 26,000 Machines within a year", () => {
-    const fleets = [65_000, 65_003].map((machines) => ({clusters: 1_200, machines}));
+  test("adds a management cluster per region once each passes 26,000 Machines", () => {
+    const fleets = [78_000, 78_003].map((machines) => ({clusters: 1_200, machines}));
     const summaries = planFleetSizesForScaleMap(withoutFleetSize(initialExampleScenario), fleets, catalog, false);
     expect(summaries).toMatchObject([
       {
         managementClusters: 3,
         closestLimit: "Objects per resource type",
-        utilization: expect.closeTo(1 / 1.2, 3),
+        utilization: expect.closeTo(1, 3),
         bom: undefined
       },
       {managementClusters: 6}
@@ -102,7 +102,7 @@ describe("the plan summary for a map cell", () => {
   });
 
   test("reports the purchased hardware and its cost in the display currency", () => {
-    const {provisioned, cost} = planBom(initialExampleScenario, catalog).ordered;
+    const {provisioned, cost} = planBom({...initialExampleScenario, sizedFor: "today"}, catalog).ordered;
     const [summary] = planFleetSizesForScaleMap({...initialExampleScenario, currency: {EUR: 0.5}}, [xl], catalog, true);
     expect(summary?.bom).toMatchObject({
       vcpu: provisioned?.totals.vcpu.plan,
