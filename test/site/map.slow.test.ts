@@ -144,6 +144,7 @@ describe("the regions table", () => {
     await expect.poll(() => settingsInAddress(page).regions).toBe("Dublin");
     await page.keyboard.press("Control+z");
     await expect.poll(() => page.getByLabel("Leeds: Clusters").inputValue()).toBe("30");
+    await revealAllSections(page); // The sections below the screen stay dimmed until then.
     expect(await findAxeViolations(page)).toEqual([]);
     expect(problems).toEqual([]);
   });

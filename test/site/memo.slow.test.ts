@@ -180,7 +180,7 @@ describe("printing", () => {
 
     await page.emulateMedia({media: "print"});
     const isPrinted = async (text: string | RegExp) => (await page.getByText(text).filter({visible: true}).count()) > 0;
-    for (const text of ["Decision memo", "Rationale: We accept", "20% per year", "p99 write latency"])
+    for (const text of ["Decision memo", "Rationale: We accept", "20% per year", "p99 latency"])
       expect(await isPrinted(text), text).toBe(true);
     expect(await isPrinted(/and \d+ more|Save for comparison/)).toBe(false);
     expect(await page.locator("button:not(.number), input, select, textarea").filter({visible: true}).count()).toBe(0);
@@ -229,8 +229,8 @@ describe("printing", () => {
     expect(await inputs.isVisible()).toBe(true);
     expect(await inputs.textContent()).toMatch(/Rancher[\s\S]*20% per year[\s\S]*396 days/);
     expect(await page.locator(".fact[data-fact=license]").innerText()).toMatch(/Hypervisor license\s+Not priced/);
-    expect(await page.locator("button:not(.number, .region-name), input, select").filter({visible: true}).count()).toBe(
-      0
-    );
+    // The tier table's names, switches and sizing method are part of its content.
+    const controls = page.locator(":is(button, input, select):not(.number, .tier *, [aria-label='Sizing method'])");
+    expect(await controls.filter({visible: true}).allTextContents()).toEqual([]);
   });
 });
