@@ -47,26 +47,20 @@ test("the guide's next order starts with the VMs of its BOM", () => {
   expect(describeNextOrder(guide.forecast())).toMatch(new RegExp(`^Order ${vms} VMs now`));
 });
 
-test("the growth path lists the month in which it enters another area of the map", async () => {
-  const path = await example.ask("path");
-  const cells = await example.ask(
+test("the growth path adds management clusters within the year before it enters their area of the map", async () => {
+  const growing = example.change({growthPercent: 30});
+  const path = await growing.ask("path");
+  const cells = await growing.ask(
     "fleets",
     path.map(({clusters, machines}) => ({clusters, machines})),
     false
   );
-  const entry = cells.findIndex(({managementClusters}) => managementClusters === 6);
-  expect(entry).toBeGreaterThan(0);
-  expect(buildGrowthTimeline(path).find(({text}) => text.includes("6 management"))?.date).toBe(path[entry]?.date);
-});
+  // At 30% a year, 45,000 machines pass 3 × 26,000 after 25.2 months.
+  const entry = cells.findIndex(({managementClusters}) => managementClusters > 3);
+  expect(entry).toBe(26);
 
-test("the growth path lists an area once, even if it leaves and enters it again", () => {
-  const fleet = {clusters: 500, machines: 10_000, tier: "large", managementClusters: 2, problem: ""} as const;
-  const path = [2, 4, 2, 4, 4].map((startingClusters, index) => ({
-    ...fleet,
-    startingClusters,
-    date: `2027-0${index + 1}-01`
-  }));
-  expect(buildGrowthTimeline(path).map(({date}) => date)).toEqual(["2027-01-01", "2027-02-01", "2027-05-01"]);
+  const added = buildGrowthTimeline(path).find(({managementClusters}) => managementClusters > 3);
+  expect(path.slice(entry - 12, entry + 1).map(({date}) => date)).toContain(added?.date);
 });
 
 test("the RTO is judged on the first order's hardware, as the layout table's failover column is", async () => {
