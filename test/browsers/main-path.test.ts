@@ -5,7 +5,7 @@ import {afterAll, beforeAll, beforeEach, describe, expect, test} from "vitest";
 import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-defaults.js";
 import {sitePages} from "../../src/navigation/pages.js";
 import {readWebPageTemplate} from "../../src/system/web-page-template.js";
-import {parseTotal, totalsInFile} from "../site/bom-totals.js";
+import {parseTotal, TOTAL_CELLS, totalsInFile} from "../site/bom-totals.js";
 import {buildClone, cloneWithOwnPages} from "../site/clone.js";
 import {serveFolder} from "../site/serve-folder.js";
 import {commandLine} from "../support/cli-files.js";
@@ -69,8 +69,7 @@ describe.each([
 
   test("a slider changes the BOM, and the CSV matches the screen", async () => {
     await open("pages/bill");
-    await browser.evaluate('document.querySelector("#lines summary").click()');
-    const readTotals = async () => (await readAll("#lines tfoot td.figure")).map(parseTotal);
+    const readTotals = async () => (await readAll(TOTAL_CELLS)).map(parseTotal);
     await expect.poll(readTotals).not.toEqual([]);
     const [, vcpu = Number.NaN] = await readTotals();
 
@@ -85,7 +84,7 @@ describe.each([
 
   test("a saved web page opens from disk with the same figures, follows a slider and exports the BOM", async () => {
     await open("index", bank);
-    await expect.poll(readFigures).toHaveLength(6);
+    await expect.poll(readFigures).toHaveLength(4);
     const figures = await readFigures();
     const csv = await download("Export BOM (CSV)");
     const path = join(clone, "plan.html");
@@ -98,7 +97,7 @@ describe.each([
     await browser.evaluate('document.querySelector("[type=range]").focus()');
     await browser.pressPageUp();
     await browser.pressPageUp();
-    await expect.poll(async () => (await readFigures())[5]).toContain("+£");
+    await expect.poll(async () => (await readFigures())[3]).toContain("+£");
     expect(await download("Export BOM (CSV)")).not.toBe(csv);
     expect(await readAll(".observablehq--error, .unloaded")).toEqual([]);
   });
@@ -114,10 +113,9 @@ describe.each([
     writeFileSync(path, html);
 
     const [upfront, , tco] = Array.from(html.matchAll(/<dd><b>(£[\d,]+)/g), ([, amount]) => amount);
-    const [end] = /Reaches £[\d,]+ by \w+ \d+/.exec(html.replaceAll("\u00a0", " ")) ?? [];
+    const [, runway] = /unway<\/dt><dd><b>([^<]+)/.exec(html) ?? [];
     await browser.goTo(pathToFileURL(path).href);
-    await expect.poll(readFigures).toEqual(expect.arrayContaining([upfront, tco]));
-    expect((await readAll("#observablehq-main .key-figures")).join().replaceAll("\u00a0", " ")).toContain(end);
+    await expect.poll(readFigures).toEqual(expect.arrayContaining([runway, upfront, tco]));
   });
 
   test("reloads an added page while its prices are still loading", async () => {

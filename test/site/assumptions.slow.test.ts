@@ -1,9 +1,20 @@
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
-import {desktopViewport, enter, openRegionTable, phoneViewport, readText, settingsInAddress, visit} from "./browser.js";
+import {
+  desktopViewport,
+  enter,
+  openDrawer,
+  openRegionTable,
+  phoneViewport,
+  readChanges,
+  readText,
+  settingsInAddress,
+  visit
+} from "./browser.js";
 import {waitForCurrentResults, waitUntilStable} from "./rendering.js";
 
 const slow = {timeout: 30_000};
+const ONE_LINE_CARD_PX = 75;
 const INSURER = "?clusters=64&machines=600&centraliseMetrics=true&currency=EUR:0.92&sizedFor=first-order";
 
 const toNumber = (text: string | null) => Number(text?.match(/\d[\d,]*/)?.[0].replaceAll(",", ""));
@@ -25,7 +36,7 @@ test("a corrected exchange rate keeps the entered rates, in the baseline too", a
   await waitUntilStable(page);
   const tco = await readFigure(page, "TCO");
 
-  await page.getByRole("button", {name: "Settings", exact: true}).click();
+  await openDrawer(page);
   await page.getByRole("searchbox").locator("visible=true").first().fill("currency");
   const rate = page.getByLabel("Exchange rate").locator("visible=true");
   await rate.fill("0.5");
@@ -81,7 +92,7 @@ describe("This plan assumes", () => {
     const {page} = await open("?clusters=25&provider=aws&growthPercent=10&applicationsPerCluster=8");
     const getHeight = async () => (await page.locator(".assumes").boundingBox())?.height;
     await enter(page, "Workload clusters", "30");
-    await expect.poll(getHeight, slow).toBeLessThan(45);
+    await expect.poll(getHeight, slow).toBeLessThan(ONE_LINE_CARD_PX);
     await page.getByRole("button", {name: "Keep these changes"}).click();
     await expect.poll(() => listRows(page), slow).toEqual(["discount", "pods"]);
 
@@ -89,7 +100,7 @@ describe("This plan assumes", () => {
     for (const name of ["Cloud discount", "Pods per machine"])
       await page.getByRole("button", {name: `Confirm: ${name}`}).click();
     await page.locator("h1").click();
-    await expect.poll(getHeight, slow).toBeLessThan(45);
+    await expect.poll(getHeight, slow).toBeLessThan(ONE_LINE_CARD_PX);
     await page.reload();
     await waitUntilStable(page);
     expect(settingsInAddress(page).confirmed).toBe("discount,pods");
@@ -139,13 +150,13 @@ describe("the first minute", () => {
     await enter(page, "Workload clusters", "40");
     await enter(page, "Machines", "320");
     await expect.poll(() => settingsInAddress(page), slow).toEqual(settingsInAddress(form));
-    expect(await readText(page, ".baseline-strip")).toMatch(/Baseline 40 clusters, 320 machines\s+Change any input/);
+    expect(await readText(page, ".plan-state")).toContain("This is the baseline");
     await findRow(page, "license").waitFor();
 
     await page.getByRole("button", {name: "Use the example's architecture"}).click();
     await expect.poll(() => settingsInAddress(page), slow).toMatchObject({clusters: "40", centraliseMetrics: "true"});
     await enter(page, "Workload clusters", "80");
-    await expect.poll(() => readText(page, ".what-if"), slow).toContain("+40 clusters");
+    expect(await readChanges(page)).toContain("+40 clusters");
     expect(problems).toEqual([]);
   }, 120_000);
 
@@ -159,19 +170,17 @@ describe("the first minute", () => {
     await expect.poll(() => readText(page, ".key-figures"), slow).toContain("$20 per vCPU and $5 per GiB");
   });
 
-  test("a count within the tier is a what-if, even after a pause, and the banner offers to start from it", async () => {
+  test("a count within the tier is a what-if, even after a pause, and can become the baseline", async () => {
     const {page} = await visit("", {example: true});
     const box = page.getByRole("textbox", {name: "Workload clusters"});
     await box.fill("20");
     await page.getByText("Started your own plan").waitFor();
     await box.pressSequentially("00");
     await box.press("Enter");
-    await expect.poll(() => readText(page, ".baseline-strip"), slow).toMatch(/XL example.*\+200 clusters/s);
+    expect(await readChanges(page)).toEqual(["+200 clusters", "+5,000 machines"]);
 
-    await page.getByRole("button", {name: "Start from 2,000 clusters"}).click();
-    await expect
-      .poll(() => readText(page, ".baseline-strip"), slow)
-      .toContain("Baseline 2,000 clusters, 50,000 machines");
+    await page.getByRole("button", {name: "Pin as baseline"}).click();
+    await expect.poll(() => readText(page, ".plan-state"), slow).toContain("This is the baseline");
   }, 120_000);
 
   test.each(["clusters=90&machines=900", "classes=a:60:3:7:1,b:30:3:7:1"])(
@@ -189,7 +198,7 @@ describe("the first minute", () => {
     }
   );
 
-  test("a setting found by search opens without the dialog, and the sliders have end labels", async () => {
+  test("a setting found by search opens without the dialog", async () => {
     const {page} = await visit("?clusters=120");
     await page.getByRole("button", {name: /^Search/}).click();
     await page.getByRole("searchbox").fill("scrape interval");
@@ -197,8 +206,5 @@ describe("the first minute", () => {
     await page.keyboard.press("Enter");
     await page.locator(".drawer .common").waitFor();
     expect(await page.locator("dialog[open]").count()).toBe(0);
-
-    const readEnds = (element: Element) => ["::before", "::after"].map((end) => getComputedStyle(element, end).content);
-    expect(await page.locator(".track-ends").first().evaluate(readEnds)).toEqual(['"60"', '"240"']);
   });
 });

@@ -1,6 +1,6 @@
 import {readFileSync} from "node:fs";
 import {csvParse, groups, sum} from "d3";
-import type {Locator} from "playwright-core";
+import type {Locator, Page} from "playwright-core";
 import {describe, expect, inject, test} from "vitest";
 import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-defaults.js";
 import {formatScenarioQuery, parseScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
@@ -11,7 +11,7 @@ import {catalog, pricedCatalog} from "../support/library.js";
 import {schemaProblems} from "../support/plan-schema.js";
 import {formatVectorPlan, vectors, withoutVersion} from "../support/vectors.js";
 import {readWorkbook} from "../support/workbook.js";
-import {downloadText, goTo, openAll, visit} from "./browser.js";
+import {chooseOtherFile, downloadText, goTo, openAll, visit} from "./browser.js";
 import {open} from "./page-load.js";
 import {waitForCurrentResults} from "./rendering.js";
 import {expectRoundedSum} from "./rounding.js";
@@ -42,12 +42,25 @@ function tableRows(table: Locator): Promise<Record<string, string>[]> {
   });
 }
 
+/** Returns the figures of each row of the BOM, by the key of their column. */
+function readBomRows(page: Page): Promise<Record<string, string>[]> {
+  return page
+    .locator("#nodes tbody tr:has([data-column])")
+    .evaluateAll((rows) =>
+      rows.map((row) =>
+        Object.fromEntries(
+          Array.from(row.children, (cell) => [cell.getAttribute("data-column") ?? cell.localName, cell.textContent])
+        )
+      )
+    );
+}
+
 describe("BOM page downloads", () => {
   test.each(scenarios)("the detailed BOM CSV matches the table line by line for %s", async (query) => {
     const {page} = await visit(`pages/bill${query}`, {folded: false});
     const csv = await formatDetailedBom(query);
     const rows = csvParse(csv.slice(1));
-    const shown = (await tableRows(page.locator("#lines table"))).filter(({Tier}) => !Tier?.includes("for growth"));
+    const shown = (await readBomRows(page)).filter(({th}) => !th?.includes("for growth"));
 
     expect(csv.startsWith("\ufeff")).toBe(true);
     expect(csv.replaceAll("\r\n", "")).not.toContain("\n");
@@ -60,14 +73,18 @@ describe("BOM page downloads", () => {
         : row.line
     );
     expect(shown).toHaveLength(identical.length);
-    for (const [index, [, same]] of identical.entries()) {
-      const cells = shown[index] ?? {};
+    for (const [name, same] of identical) {
       const total = (column: string) => sum(same, (row) => Number(row[column]));
-      expect(toNumber(cells.VMs)).toBe(total("bought_count"));
-      expect(toNumber(cells.vCPU)).toBe(total("bought_vcpu"));
-      expect(toNumber(cells["RAM (GiB)"])).toBe(total("bought_memory_gib"));
-      expect(Math.abs(toNumber(cells.Monthly) - total("usd_each_month"))).toBeLessThan(2);
-      expect(Math.abs(toNumber(cells.Upfront) - total("usd_at_start"))).toBeLessThan(2);
+      const index = shown.findIndex(
+        (cells) =>
+          toNumber(cells.vms) === total("bought_count") &&
+          toNumber(cells.vcpu) === total("bought_vcpu") &&
+          toNumber(cells.memoryGiB) === total("bought_memory_gib") &&
+          Math.abs(toNumber(cells.monthly) - total("usd_each_month")) < 2 &&
+          Math.abs(toNumber(cells.upfront) - total("usd_at_start")) < 2
+      );
+      expect(index, name).not.toBe(-1);
+      shown.splice(index, 1);
     }
   });
 
@@ -120,15 +137,14 @@ describe("BOM page downloads", () => {
 
     await goTo(page, "BOM");
     await waitForCurrentResults(page);
-    const rows = await tableRows(page.locator("#lines table"));
-    for (const [index, total] of [upfront, monthly, amortized].entries())
+    const rows = await readBomRows(page);
+    for (const [key, total] of Object.entries({upfront, monthly, amortized}))
       expectRoundedSum(
-        rows.map((row) => toNumber(row[labels[index] ?? ""])),
+        rows.map((row) => toNumber(row[key])),
         total
       );
 
-    const button = page.getByRole("button", {name: "Workbook (Excel)"});
-    const [file] = await Promise.all([page.waitForEvent("download"), button.click()]);
+    const [file] = await Promise.all([page.waitForEvent("download"), chooseOtherFile(page, "Workbook (Excel)")]);
     const cells = (await readWorkbook(readFileSync(await file.path()))).TCO?.flat() ?? [];
     const amounts = cells.flatMap((cell) => (typeof cell === "number" ? Math.round(cell) : []));
     expect(amounts).toEqual(expect.arrayContaining([upfront, monthly, tco, budget]));
@@ -145,24 +161,23 @@ describe("BOM page downloads", () => {
       .first()
       .waitFor();
     await page
-      .locator("#lines")
+      .locator("#nodes")
       .getByRole("rowheader", {name: /for growth/})
       .waitFor();
-    const readUpfront = async (selector: string) =>
-      (await tableRows(page.locator(selector))).map((row) => toNumber(row.Upfront));
+    const readUpfront = async () => (await readBomRows(page)).map((row) => toNumber(row.upfront));
     const costs = (await tableRows(page.locator("#servers table"))).map((row) => String(row.Cost));
     const upfront = sum(costs, (cost) => (cost.endsWith("upfront") ? Number(cost.replace(/\D/g, "")) : 0));
     expect(await page.locator("h1").textContent()).toMatch(`servers for $${upfront.toLocaleString("en-US")}`);
 
     expect(upfront).toBeGreaterThan(0);
-    expectRoundedSum(await readUpfront("#lines table"), upfront);
+    expectRoundedSum(await readUpfront(), upfront);
 
     await page.getByRole("button", {name: "Size for growth"}).click();
     await page
       .locator(".lead")
       .getByText(/Sized for growth/)
       .waitFor();
-    expectRoundedSum(await readUpfront("#lines table"), upfront);
+    expectRoundedSum(await readUpfront(), upfront);
   });
 
   test("a price for the workload clusters' licenses is totaled separately", async () => {
@@ -201,9 +216,8 @@ describe("BOM page downloads", () => {
 
   test("the workbook and the request for quote download as Excel files", async () => {
     const {page, problems} = await visit("pages/bill?clusters=60");
-    await page.getByText("Other downloads").click();
     for (const name of ["Request for quote (Excel)", "Workbook (Excel)"]) {
-      const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", {name}).click()]);
+      const [file] = await Promise.all([page.waitForEvent("download"), chooseOtherFile(page, name)]);
       expect(readFileSync(await file.path(), "latin1")).toMatch(/^PK/);
     }
     expect(problems).toEqual([]);

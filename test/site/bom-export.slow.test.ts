@@ -11,12 +11,14 @@ const xlFlags = [
   "--etcd-nodes dedicated --observability-nodes dedicated --fleet-controller true --centralize-metrics true"
 ].join(" ");
 
+const ITEM_ROWS = "#nodes tbody tr:has([data-column])";
+
 const cliBom = (flags: string, command = "bom --format csv") => commandOutput(`${command} --today ${TODAY} ${flags}`);
 
 /** Returns the number of rows whose text is more than one line high. */
 function countWrappedRows(page: Page): Promise<number> {
   return page
-    .locator("#lines tbody tr")
+    .locator(ITEM_ROWS)
     .evaluateAll((rows) => rows.filter((row) => row.getBoundingClientRect().height > 40).length);
 }
 
@@ -24,7 +26,6 @@ describe("the BOM page", () => {
   test("exports the default example's BOM as CSV in two clicks, matching the table and the CLI", async () => {
     const {page, problems} = await visit("", {example: true});
     await goTo(page, "BOM");
-    await page.locator("#lines summary").click();
     const csv = await exportBom(page);
     const rows = csvParse(csv.slice(1));
 
@@ -40,7 +41,7 @@ describe("the BOM page", () => {
     );
     // The file has a row per management cluster, but the three identical ones share their rows on screen.
     const distinct = rows.filter((row) => ["", "mc1"].includes(row["Management cluster"] ?? ""));
-    expect(await page.locator("#lines tbody tr").count()).toBe(distinct.length);
+    expect(await page.locator(ITEM_ROWS).count()).toBe(distinct.length);
     expect(await totalsOnScreen(page)).toEqual(totalsInFile(csv));
     expect(csv).toBe(await cliBom(`${xlFlags} --sized-for first-order`));
     expect(await countWrappedRows(page)).toBe(0);
@@ -49,7 +50,6 @@ describe("the BOM page", () => {
 
   test("exports the same CSV as the CLI for a plan in euros that buys servers for growth", async () => {
     const {page} = await visit("pages/bill?clusters=1800&provider=metal3&to=12000&currency=EUR:0.92");
-    await page.locator("#lines summary").click();
     const csv = await exportBom(page);
 
     expect(csv).toContain("for growth");

@@ -3,18 +3,20 @@
 import {sum} from "d3-array";
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
+import {formatScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
 import {sitePages} from "../../src/navigation/pages.js";
-import {desktopViewport, phoneViewport, resize, visit} from "./browser.js";
-import {scrollIntoView, waitForCurrentResults, waitForPaint} from "./rendering.js";
+import {referenceCases} from "../answers/cases.js";
+import {catalog} from "../support/library.js";
+import {desktopViewport, laptopViewport, phoneViewport, readClusters, resize, visit} from "./browser.js";
+import {findClippedCells, findTemplateSyntax} from "./legibility.js";
+import {waitForCurrentResults, waitForPaint, waitUntilStable} from "./rendering.js";
 
-const laptopViewport = {width: 1280, height: 720};
 const queries = {
   example: "",
   bank: "?clusters=420&machines=7500&growthPercent=25&regions=London:0.6,Dublin:0.4&survive=region&basis=demand&etcdNodes=own&objectRetentionDays=396&centraliseMetrics=true&hosts=new&currency=GBP:0.79&sizedFor=first-order",
-  telco: "?clusters=940&machines=5100&regions=Madrid,Milan&basis=demand&hosts=new&sizedFor=first-order",
   startup: "?clusters=25&machines=250&basis=demand&provider=aws&components=argo-cd:1&sizedFor=first-order"
 };
-const viewports = {example: desktopViewport, bank: laptopViewport, telco: laptopViewport, startup: phoneViewport};
+const viewports = {example: desktopViewport, bank: laptopViewport, startup: phoneViewport};
 const DRAG_STEPS = 20;
 
 async function openPlan(name: keyof typeof queries, path: string): Promise<Page> {
@@ -34,14 +36,14 @@ async function measureDrag(page: Page): Promise<number> {
   });
 
   const slider = page.getByRole("slider").first();
-  const before = Number(await slider.inputValue());
+  const before = await readClusters(page);
   const {x = 0, y = 0, width = 0, height = 0} = (await slider.boundingBox()) ?? {};
   for (let step = 0; step <= DRAG_STEPS; step++) {
-    await page.mouse.move(x + width * (0.35 + (0.55 * step) / DRAG_STEPS), y + height / 2);
+    await page.mouse.move(x + width * (0.35 + (0.3 * step) / DRAG_STEPS), y + height / 2);
     if (step === 0) await page.mouse.down();
     await waitForPaint(page);
   }
-  expect(Number(await slider.inputValue())).toBeGreaterThan(1.5 * before);
+  expect(await readClusters(page)).toBeGreaterThan(1.5 * before);
 
   // Chromium reports the shifts of a drag only when the button is released.
   await page.mouse.up();
@@ -51,40 +53,76 @@ async function measureDrag(page: Page): Promise<number> {
 
 describe("a drag", () => {
   test.each([
-    ...sitePages.filter(({menu}) => menu === "main").map(({path}) => ["example", path] as const),
-    ["bank", ""],
+    ...sitePages.filter(({menu, path}) => menu === "main" && path).map(({path}) => ["example", path] as const),
     ["bank", "pages/bill"],
-    ["telco", ""],
     ["startup", ""]
   ] as const)("shifts the layout by less than 0.1, for the %s at /%s", async (name, path) => {
     expect(await measureDrag(await openPlan(name, path))).toBeLessThan(0.1);
   });
 });
 
-describe("the bank", () => {
-  test("has one price per offer, and a BOM that fits 1280 px with its deltas", async () => {
-    const page = await openPlan("bank", "");
-    const offer = page.locator(".pools .offer-price");
-    expect(await offer.textContent()).toMatch(/^([+−]£[\d,]+ in 3.year TCO|no extra cost)$/);
+/** Returns the parts of the Overview's first screen that are missing, or that need scrolling in either direction. */
+function findPartsOutOfView(page: Page): Promise<string[]> {
+  const parts = ["h1", ".lead", ".key-figures", ".slider", ".tier-table table"];
+  return page.evaluate(
+    (selectors) =>
+      selectors.flatMap((selector) => {
+        const elements = [...document.querySelectorAll(selector)].filter((element) => element.checkVisibility());
+        if (!elements.length) return `${selector} is missing`;
 
-    await page.locator(".slider-head input").first().fill("820");
-    await page.keyboard.press("Enter");
-    await scrollIntoView(page.locator("#bill"));
-    await page.locator(".bom tfoot .delta > span").first().waitFor();
-    expect(await page.locator(".bom").evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
-  });
+        return elements.flatMap((element) => {
+          const {top, right, bottom} = element.getBoundingClientRect();
+          const rightEdge = element.closest(".table")?.getBoundingClientRect().right ?? innerWidth;
+          const excess = Math.round(Math.max(-top, bottom - innerHeight, right - rightEdge));
+          return excess > 0 ? `${selector} by ${excess} px` : [];
+        });
+      }),
+    parts
+  );
+}
 
-  test("has each size in its BOM on one line, from 1280 px up", async () => {
-    const page = await openPlan("bank", "");
-    const bom = page.locator(".bom");
-    for (const width of [1280, 1366, 1440, 1920]) {
-      await resize(page, {width, height: 900});
-      const heights = await bom.locator("td > div").evaluateAll((sizes) => sizes.map((size) => size.clientHeight));
-      expect(heights.length).toBeGreaterThan(6);
-      expect(Math.max(...heights), `${width} px`).toBeLessThan(30);
-      expect(await bom.evaluate((box) => box.scrollWidth - box.clientWidth), `${width} px`).toBe(0);
+describe("the Overview at 1280 × 720", () => {
+  test.each(["example", "bank", "reopenedBank", "telco", "manufacturer", "cloud"] as const)(
+    "has the answer and both sliders in view for the %s, and holds still during a what-if",
+    async (name) => {
+      const {input, today} = referenceCases[name]();
+      const query = name === "example" ? "" : formatScenarioQuery(input, catalog);
+      const {page} = await visit(query, {example: true, viewport: laptopViewport, today});
+      async function expectToFit(state: string): Promise<void> {
+        await waitUntilStable(page);
+        expect.soft(await findPartsOutOfView(page), state).toEqual([]);
+        expect.soft(await findClippedCells(page), state).toEqual([]);
+        expect.soft(await findTemplateSyntax(page), state).toEqual([]);
+      }
+
+      await expectToFit("baseline");
+      expect.soft(await measureDrag(page), "layout shift").toBeLessThan(0.1);
+      await page.locator(".tier-table tfoot .delta > span").first().waitFor();
+      await expectToFit("what-if");
     }
-  });
+  );
+});
+
+test("the bank has one price per offer, and each size on one line from 1280 px up", async () => {
+  const page = await openPlan("bank", "");
+  const table = page.locator(".tier-table .table");
+  expect(await table.locator(".offer-price").first().textContent()).toMatch(
+    /^([+−]£[\d,]+ in 3.year TCO|No extra cost)$/
+  );
+
+  for (const width of [1280, 1366, 1440, 1920]) {
+    await resize(page, {width, height: 900});
+    const lineCounts = await table.locator("tbody .size").evaluateAll((sizes) =>
+      sizes.map((size) => {
+        const range = document.createRange();
+        range.selectNodeContents(size);
+        return Math.round(range.getBoundingClientRect().height / Number.parseFloat(getComputedStyle(size).lineHeight));
+      })
+    );
+    expect(lineCounts.length).toBeGreaterThan(6);
+    expect(Math.max(...lineCounts), `${width} px`).toBe(1);
+    expect(await table.evaluate((box) => box.scrollWidth - box.clientWidth), `${width} px`).toBe(0);
+  }
 });
 
 test("identical regions share a row in every table on the IOPS page", async () => {

@@ -1,31 +1,40 @@
-/** Tests tasks that span several pages or that change the plan from outside the input bar. */
+/** Tests tasks that span several pages or that change the plan from outside the rail. */
 
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
 import {formatSnapshot, lines} from "../support/cluster-snapshot.js";
-import {downloadText, enter, goTo, openAll, readHeadline, settingsInAddress, visit} from "./browser.js";
+import {parseTotal} from "./bom-totals.js";
+import {
+  clickInRail,
+  downloadText,
+  enter,
+  goTo,
+  openAll,
+  readHeadline,
+  readText,
+  settingsInAddress,
+  visit
+} from "./browser.js";
 import {waitForCurrentResults} from "./rendering.js";
+import {expectRoundedSum} from "./rounding.js";
 
 const inAddress = (page: Page) => expect.poll(() => settingsInAddress(page));
 const mainText = (page: Page) => page.locator("#observablehq-main").textContent();
-const unfoldAll = (page: Page) => openAll(page, "#observablehq-main details:not(.downloads)");
+const unfoldAll = (page: Page) => openAll(page, "#observablehq-main details:not(.menu)");
 
 describe("tasks across pages", () => {
   test("the Overview, Cost and BOM pages agree on the upfront cost and the cost of each BOM tier", async () => {
     const {page} = await visit("?clusters=1800&machines=45000&provider=metal3&etcdNodes=own&centraliseMetrics=true");
     await waitForCurrentResults(page);
     const upfront = (await page.locator('.key-figures > :has(dt:text("Upfront")) b').textContent()) ?? "";
-    const etcd = () => page.locator('.bom tr:has-text("Dedicated etcd") [data-explain^="cost."]').allTextContents();
-    const etcdCosts = await etcd();
-    expect(etcdCosts).toHaveLength(3);
+    const etcdCost = await readText(page, "[data-tier=etcd] .cost");
 
     await goTo(page, "Cost");
     await expect.poll(() => mainText(page)).toContain(upfront);
     await goTo(page, "BOM");
-    await page.locator("#lines:not([open]) summary").click();
-    await page.getByRole("button", {name: "By tier"}).click();
-    await expect.poll(() => page.locator(".bom tfoot").first().textContent()).toContain(upfront);
-    expect((await etcd()).slice(0, 3)).toEqual(etcdCosts);
+    await expect.poll(() => page.locator("#nodes tfoot").textContent()).toContain(upfront);
+    const pools = await page.locator("[data-pool=etcd] [data-column=amortized]").allTextContents();
+    expectRoundedSum(pools.map(parseTotal), parseTotal(etcdCost));
   });
 
   test("importing a vendor quote on the Cost page sets the server price", async () => {
@@ -59,9 +68,9 @@ describe("tasks across pages", () => {
 
   test("faster growth adds a management cluster to the action plan and purchase list", async () => {
     const {page, problems} = await visit("?clusters=180&provider=aws");
-    await page.getByRole("button", {name: "+20%/year"}).click();
+    await clickInRail(page, "Growth");
     await enter(page, "Growth rate (%)", "100");
-    await expect.poll(() => page.locator(".do").textContent()).toMatch(/Add 1 management cluster/);
+    await expect.poll(() => page.locator(".next-steps").textContent()).toMatch(/Add 1 management cluster/);
     await page.keyboard.press("Escape");
 
     await goTo(page, "Orders");

@@ -7,7 +7,7 @@ import {catalog} from "../../src/data/embedded-tables.js";
 import {formatScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
 import {timedCases} from "../answers/cases.js";
 import {sampleCases} from "../support/tries.js";
-import {enter, phoneViewport, visit} from "./browser.js";
+import {enter, phoneViewport, readClusters, visit} from "./browser.js";
 import {waitForCurrentResults, waitForPaint} from "./rendering.js";
 
 const FLEET = "?clusters=300&machines=9000&growthPercent=40&basis=demand";
@@ -17,32 +17,38 @@ const TCO = ".key-figures > :has(dt:text('TCO'))";
 /** This is long enough for the preparation of a stop to have started. */
 const QUIET_MS = 800;
 
-/**
- * Opens a page on which a resting slider never settles, so that a test can inspect a drag at its own pace. `jobs` lists
- * the workers' requests, and with `blocksStops` set, the preparation of a stop never ends.
- */
+/** The baseline is at this stop, and every ten stops double the fleet. */
+const HOME_STOP = 10;
+
+/** Runs in the page. `jobs` lists the workers' requests, and no stop is prepared until `releaseStops()` is called. */
+function holdStops(): void {
+  const jobs: {isStop: boolean; name: string; isDone?: boolean}[] = [];
+  const released = new Promise((releaseStops) => Object.assign(window, {jobs, releaseStops}));
+  window.Worker = class extends Worker {
+    readonly preparesStops: boolean;
+
+    constructor(url: string | URL, options?: WorkerOptions) {
+      super(url, options);
+      this.preparesStops = options?.name === "stops";
+    }
+
+    override async postMessage(message: {name?: string}): Promise<void> {
+      const job: (typeof jobs)[number] = {isStop: this.preparesStops, name: message.name ?? ""};
+      if (job.name) jobs.push(job);
+      if (job.isStop) await released;
+      this.addEventListener("message", () => Object.assign(job, {isDone: true}), {once: true});
+      super.postMessage(message);
+    }
+  };
+}
+
+/** Opens a page on which a resting slider never settles, so that a test can inspect a drag at its own pace. */
 async function openPage(path: string, options = {}): Promise<Page> {
-  const {page} = await visit(path, options);
+  const {page} = await visit(path, {...options, prepare: holdStops});
   await waitForCurrentResults(page);
   await page.evaluate(`{
     const {setTimeout} = window;
     window.setTimeout = (callback, ms) => setTimeout(callback, ms === ${SETTLE_MS} ? 1e9 : ms);
-    window.Worker = class extends Worker {
-      constructor(url, options) {
-        super(url, options);
-        this.preparesStops = options.name === "stops";
-      }
-    };
-    const prototype = Object.getPrototypeOf(Worker.prototype);
-    const {postMessage} = prototype;
-    window.jobs = [];
-    prototype.postMessage = function (message) {
-      const job = {isStop: this.preparesStops, clusters: message.input?.clusters};
-      if (message.name) jobs.push(job);
-      if (job.isStop && window.blocksStops) return;
-      this.addEventListener("message", () => (job.isDone = true), {once: true});
-      postMessage.call(this, message);
-    };
     undefined;
   }`);
   return page;
@@ -53,12 +59,23 @@ const countStops = (page: Page) => page.evaluate<number>("jobs.filter((job) => j
 const waitForWorkers = (page: Page) =>
   expect.poll(() => page.evaluate("jobs.every((job) => job.isDone || job.isStop)"), WAIT).toBe(true);
 
-/** Moves the slider without hovering over it or releasing it. */
-async function dragTo(page: Page, clusters: number): Promise<void> {
+/** Lets the page prepare the stops of the Clusters slider, until the given one has its bar. */
+async function prepareStops(page: Page, stop: number): Promise<void> {
+  await page.evaluate("releaseStops()");
+  await getSlider(page).focus();
+  await page
+    .locator(`.stops i:nth-child(${stop + 1})`)
+    .first()
+    .and(page.locator(":not(.outdated)"))
+    .waitFor(WAIT);
+}
+
+/** Moves the slider to the stop with this index, without hovering over it or releasing it. */
+async function dragTo(page: Page, stop: number): Promise<void> {
   await getSlider(page).evaluate((slider: HTMLInputElement, value) => {
     slider.valueAsNumber = value;
     slider.dispatchEvent(new Event("input", {bubbles: true}));
-  }, clusters);
+  }, stop);
   await waitForPaint(page);
 }
 
@@ -73,8 +90,8 @@ function readFigures(page: Page, isSettled = false): Promise<string[]> {
       const text = element instanceof HTMLInputElement ? element.value : texts.join("");
       const isShown = () => element.checkVisibility() && element.getBoundingClientRect().top < innerHeight;
       if (/\d/.test(text) && (includesAll || isShown())) figures.push(`${path}: ${text}`);
-      // The map describes other fleets, and its labels move after a drag.
-      for (const child of element.querySelectorAll(":scope > :not(.visually-hidden, .scale-map svg)"))
+      // The map and the sliders' captions describe other fleets, and change after a drag.
+      for (const child of element.querySelectorAll(":scope > :not(.visually-hidden, .scale-map svg, .slider-note)"))
         read(child, `${path} ${child.id || child.getAttribute("data-label") || child.localName}`);
     };
     read(document.querySelector("main") as Element, "");
@@ -83,8 +100,8 @@ function readFigures(page: Page, isSettled = false): Promise<string[]> {
 }
 
 /** Drags to a stop, and checks the undimmed figures against those after the release. Returns whether `live` was dimmed. */
-async function checkStop(page: Page, clusters: number, live: string): Promise<boolean> {
-  await dragTo(page, clusters);
+async function checkStop(page: Page, stop: number, live: string): Promise<boolean> {
+  await dragTo(page, stop);
   const figures = await readFigures(page);
   await waitForWorkers(page);
   await waitForPaint(page);
@@ -113,28 +130,25 @@ describe("every undimmed figure during a drag equals its settled value", () => {
     ["pages/orders", `hosts=new&${FIRST_ORDER}`, ".orders-chart svg"]
   ])("on /%s with %s, where the forecast is dimmed unless the stop is prepared", async (path, hosting, live) => {
     const page = await openPage(`${path}${FLEET}&${hosting}`, tall);
-    expect(await checkStop(page, 580, live)).toBe(true);
+    expect(await checkStop(page, 19, live)).toBe(true);
 
-    await getSlider(page).hover();
-    await expect.poll(() => page.evaluate("jobs.some((job) => job.clusters === 570 && job.isDone)"), WAIT).toBe(true);
-    await page.mouse.move(0, 0);
+    await prepareStops(page, 30);
 
     // The drag starts far away, where the plan has another server.
-    await dragTo(page, 300);
+    await dragTo(page, HOME_STOP);
     await getSlider(page).dispatchEvent("change");
     await waitForCurrentResults(page);
-    expect(await checkStop(page, 570, live)).toBe(false);
+    expect(await checkStop(page, 20, live)).toBe(false);
   });
 
   test.each(["pages/bill", "pages/layouts", "pages/scale", "pages/memo"])(
-    "on /%s, which prepares nothing",
+    "on /%s, which prepares only the bars",
     async (path) => {
       const page = await openPage(`${path}${FLEET}&hosts=new&${FIRST_ORDER}`, tall);
-      await getSlider(page).hover();
-      await checkStop(page, 580, ".what-if");
-      await waitForWorkers(page);
-      await page.waitForTimeout(QUIET_MS);
-      expect(await countStops(page)).toBe(0);
+      await checkStop(page, 19, ".what-if");
+      await prepareStops(page, 0);
+      const names = await page.evaluate<string[]>("jobs.filter((job) => job.isStop).map((job) => job.name)");
+      expect(new Set(names)).toEqual(new Set(["outline"]));
     }
   );
 });
@@ -147,7 +161,7 @@ test.each(["", "pages/orders"])(
     const line = await chart.locator("path.fleet").elementHandle();
     const before = await chart.textContent();
 
-    await dragTo(page, 580);
+    await dragTo(page, 19);
     await expect.poll(() => chart.textContent(), WAIT).not.toBe(before);
     expect(await line?.evaluate((element) => element.isConnected)).toBe(true);
 
@@ -164,27 +178,24 @@ test.each(sampleCases(Object.entries(timedCases), 4))(
   async (_, draw) => {
     const {input, today} = draw();
     const page = await openPage(formatScenarioQuery(input, catalog), {viewport: {width: 1440, height: 2_000}, today});
-    const {value, step} = await getSlider(page).evaluate(({value, step}: HTMLInputElement) => ({value, step}));
-    const [home, stop] = [Number(value), Number(value) + 3 * Number(step)];
 
     const readAtStop = async () => {
-      await dragTo(page, stop);
+      await dragTo(page, 20);
       await waitForWorkers(page);
       await waitForPaint(page);
       const isDimmed = await page.locator(TCO).evaluate((element) => element.closest("[aria-busy=true]") !== null);
       return {
         isDimmed,
-        texts: await page.locator(".title, .key-figures, #architecture, #steps, #bill").allTextContents()
+        texts: await page.locator(".title, .key-figures, #steps, #bill").allTextContents()
       };
     };
     const unprepared = await readAtStop();
 
-    await dragTo(page, home);
+    await dragTo(page, HOME_STOP);
     await getSlider(page).dispatchEvent("change");
     await waitForCurrentResults(page);
-    await getSlider(page).hover();
-    // The stops are prepared one at a time, nearest first.
-    await expect.poll(() => countStops(page), WAIT).toBeGreaterThan(9);
+    // The stops are prepared one at a time, every tenth first.
+    await prepareStops(page, 30);
     const prepared = await readAtStop();
 
     expect([unprepared.isDimmed, prepared.isDimmed]).toEqual([true, false]);
@@ -197,7 +208,7 @@ describe("the TCO follows", () => {
     const before = await page.locator(TCO).textContent();
     await move();
     await expect.poll(() => page.locator(TCO).textContent(), WAIT).not.toBe(before);
-    const moved = `clusters=${await getSlider(page).inputValue()}&`;
+    const moved = `clusters=${await readClusters(page)}&`;
     expect(page.url()).not.toContain(moved);
 
     await release();
@@ -245,27 +256,26 @@ describe("preparing stops", () => {
     const setHidden = (value: boolean) =>
       page.evaluate(`Object.defineProperty(document, "hidden", {value: ${value}, configurable: true});
         document.dispatchEvent(new Event("visibilitychange"))`);
+    await expect.poll(() => countStops(page), WAIT).toBe(1);
     await setHidden(true);
-    await getSlider(page).focus();
+    await prepareStops(page, 0);
+    const paused = await countStops(page);
     await page.waitForTimeout(QUIET_MS);
-    expect(await countStops(page)).toBe(0);
+    expect(await countStops(page)).toBe(paused);
 
-    // The slider goes from 2 to 10 clusters.
     await setHidden(false);
-    await expect.poll(() => countStops(page), WAIT).toBe(9);
-    await page.keyboard.press("ArrowRight");
-    await waitForCurrentResults(page);
+    await expect.poll(() => page.locator(".stops .outdated").count(), WAIT).toBe(0);
+    const finished = await countStops(page);
     await page.waitForTimeout(QUIET_MS);
-    expect(await countStops(page)).toBe(9);
+    expect(await countStops(page)).toBe(finished);
   });
 
   test("does not delay a toggle or a typed value, and neither does the slider's delay", async () => {
     const page = await openPage(FLEET);
-    await page.evaluate("window.blocksStops = true");
     await getSlider(page).hover();
     await expect.poll(() => countStops(page), WAIT).toBe(1);
 
-    const toggle = () => page.locator("#architecture button[value=guide]").click();
+    const toggle = () => page.getByRole("combobox", {name: "Sizing method"}).selectOption("guide");
     for (const change of [() => enter(page, "Workload clusters", "900"), toggle]) {
       const before = await page.locator(TCO).textContent();
       await change();

@@ -4,7 +4,18 @@ import {csvParse} from "d3-dsv";
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
 import {listOwnPages} from "../../src/data/own-pages.js";
-import {enter, exportBom, goTo, phoneViewport, readHeadline, resize, settingsInAddress, visit} from "./browser.js";
+import {
+  enter,
+  exportBom,
+  goTo,
+  laptopViewport,
+  phoneViewport,
+  readHeadline,
+  readText,
+  resize,
+  settingsInAddress,
+  visit
+} from "./browser.js";
 import {findClippedElements} from "./clipped-elements.js";
 import {waitForCurrentResults} from "./rendering.js";
 import {findAxeViolations} from "./violations.js";
@@ -77,19 +88,13 @@ describe("Plan your fleet", () => {
     await result(page).toMatch(/^2 management clusters, .* £[\d,]+\/month amortized$/);
     await button(page, "Show my plan").press("Enter");
     await inAddress(page).toMatchObject({survive: "region", objectRetentionDays: "730", currency: "GBP:0.79"});
-    expect(await page.locator(".what-if").textContent()).not.toContain("What-if");
+    expect(await page.locator(".what-if").isVisible()).toBe(false);
     expect(problems).toEqual([]);
   });
 
   test("takes a vSphere fleet from the first screen to its BOM, by keyboard, with one dialog and one click", async () => {
     const {page, problems, requests} = await visit("", {example: true});
-    expect(
-      await page
-        .getByText(
-          /^Headroom sizes .* This is an example\. It is the XL tier of Nutanix Kubernetes Platform \(NKP\)\.$/
-        )
-        .isVisible()
-    ).toBe(true);
+    expect(await readText(page, ".plan-state")).toMatch(/^This is an example\..*Headroom sizes /s);
     expect(requests.filter(({url}) => url.includes("fleet-dialog"))).toEqual([]);
 
     await openDialog(page);
@@ -119,7 +124,7 @@ describe("Plan your fleet", () => {
   });
 
   test("makes a growing fleet in two regions the baseline, and explains a what-if within a small laptop's screen", async () => {
-    const {page, problems} = await visit("", {example: true, viewport: {width: 1280, height: 720}});
+    const {page, problems} = await visit("", {example: true, viewport: laptopViewport});
     const type = async (name: string, text: string) => {
       await dialog(page).getByRole("textbox", {name}).click();
       await page.keyboard.type(text);
@@ -160,10 +165,9 @@ describe("Plan your fleet", () => {
 
     const measure = (selector: string) =>
       page.locator(selector).evaluateAll((all) => all.map((element) => element.getBoundingClientRect().toJSON()));
-    expect(new Set((await measure(".bar > *")).map(({top}) => top)).size).toBe(1);
     const captionHeights = (await measure(".key-figures small")).map(({height}) => height);
     expect(Math.max(...captionHeights) / Math.min(...captionHeights)).toBeLessThan(2.5);
-    expect((await measure(".zone.global"))[0].bottom).toBeLessThan(720);
+    expect((await measure(".tier-table table"))[0].bottom).toBeLessThan(720);
     expect(problems).toEqual([]);
   });
 
@@ -173,7 +177,7 @@ describe("Plan your fleet", () => {
     await result(page).toContain("/month");
     await waitForCurrentResults(page);
 
-    for (const viewport of [{width: 1280, height: 720}, phoneViewport]) {
+    for (const viewport of [laptopViewport, phoneViewport]) {
       await resize(page, viewport);
       const overflow = await dialog(page).evaluate((box) => [
         box.scrollWidth - box.clientWidth,

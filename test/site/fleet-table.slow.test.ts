@@ -5,7 +5,16 @@ import {expect, test} from "vitest";
 import {formatScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
 import {insurer, readFleetList} from "../support/fleet-tables.js";
 import {catalog} from "../support/library.js";
-import {desktopViewport, downloadText, enter, openFleetTable, phoneViewport, readText, visit} from "./browser.js";
+import {
+  desktopViewport,
+  downloadText,
+  enter,
+  openFleetTable,
+  phoneViewport,
+  readChanges,
+  readText,
+  visit
+} from "./browser.js";
 import {getBox} from "./rendering.js";
 
 const link = formatScenarioQuery(insurer, catalog);
@@ -44,7 +53,7 @@ test("a meeting imports its list, answers three questions with one edit each, an
   await openFleetTable(page);
   await editCell(page, "Warsaw total: Clusters", "128");
   expect(await readSize(page)).toEqual(["244", "2,553"]);
-  expect(await readText(page, ".what-if")).toBe("What-if Warsaw: 64 → 128 clusters");
+  expect(await readChanges(page)).toEqual(["Warsaw: 64 → 128 clusters"]);
   await reset();
 
   await editCell(page, "Production total: Workers", "+50%");
@@ -159,7 +168,7 @@ test("one answer makes a later column the target of each row", async () => {
   await confirmImport(page);
   await expect.poll(() => readSize(page)).toEqual(["1,156", "3,630"]);
   expect(await getCell(page, "Newark Stores live in Northeast: Growth").inputValue()).toBe("To 620");
-  await expect.poll(() => readText(page, ".what-if")).toContain("Target date: 2028-12");
+  expect((await readChanges(page)).join()).toContain("Target date: 2028-12");
   expect(problems).toEqual([]);
 });
 
@@ -188,7 +197,9 @@ test.each([desktopViewport, phoneViewport])("the table works by keyboard at $wid
   expect(await page.locator(".fleet-table").evaluate((table) => table.scrollWidth - table.clientWidth)).toBe(0);
 
   for (const key of ["Escape", "ArrowDown", "7", "0", "Tab"]) await page.keyboard.press(key);
-  expect(await readText(page, ".what-if")).toMatch(/Staging in Frankfurt: \d+ → 70 clusters$/);
+  await expect
+    .poll(() => page.locator(".last-change").getAttribute("title"))
+    .toMatch(/Staging in Frankfurt: \d+ → 70 clusters/);
   await page.keyboard.press("Control+z");
 
   await page.getByRole("button", {name: "Add row"}).press("Enter");
@@ -208,7 +219,7 @@ test("clicking the capacity enters its mix", async () => {
   const quoted = (await capacity.locator("..").innerText()).match(/\d+(,\d+)?/g);
   await capacity.click();
   expect(await readSize(page)).toEqual(quoted);
-  expect(await readText(page, ".what-if")).toMatch(/^What-if Production: 74 → \d+ clusters$/);
+  expect((await readChanges(page)).join()).toMatch(/^Production: 74 → \d+ clusters$/);
 });
 
 test("the capacity line does not dip to a shortage that an order prevents", async () => {

@@ -3,12 +3,14 @@
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
 import {
+  clickInRail,
   enter,
   openAll,
   openDrawer,
   openFleetTable,
   openRegionTable,
   readHeadline,
+  readText,
   settingsInAddress,
   visit
 } from "./browser.js";
@@ -66,7 +68,7 @@ describe("the Settings drawer", () => {
 
   test("accepts growth as a rate, a target cluster count or milestones", async () => {
     const {page, problems} = await visit("?clusters=60", {permissions: ["clipboard-write"]});
-    await button(page, "+20%/year").click();
+    await clickInRail(page, "Growth");
     await enter(page, "Growth rate (%)", "12,5");
     await inAddress(page).toEqual({growthPercent: "12.5"});
     await combobox(page, "Growth rate period").selectOption("per month");
@@ -163,7 +165,7 @@ describe("the Settings drawer", () => {
     await waitForCurrentResults(page);
     await refreshDimmedSections(page);
     await pruneRepeatedElements(page);
-    await page.evaluate(() => document.querySelector(".drawer")?.scrollTo(0, 0));
+    await page.evaluate(() => document.querySelector(".rail")?.scrollTo(0, 0));
     expect(await findAxeViolations(page)).toEqual([]);
     expect(problems).toEqual([]);
   });
@@ -215,16 +217,15 @@ describe("import preview", () => {
 
 test("naming a region is setup, also during a what-if and after Undo", async () => {
   const {page, problems} = await visit("?clusters=70&regions=us,eu");
-  const readChanges = () => page.locator(".what-if").textContent();
   await enter(page, "Workload clusters", "80");
   await openRegionTable(page);
   await page.getByLabel("us: Name").fill("dc1");
   await page.keyboard.press("Enter");
   await inAddress(page).toMatchObject({regions: "dc1,eu"});
-  expect(await readChanges()).toMatch(/^What-if \+10 clusters(; \+200 machines)?$/);
+  expect(await readText(page, ".what-if")).toBe("What if: 80 clusters");
 
-  await page.locator(".baseline-strip").getByRole("button", {name: "Undo"}).click();
+  await page.locator(".plan-state").getByRole("button", {name: "Undo"}).click();
   await inAddress(page).toMatchObject({regions: "us,eu"});
-  expect(await readChanges()).not.toContain("Regions");
+  expect(await readText(page, ".what-if")).toBe("What if: 80 clusters");
   expect(problems).toEqual([]);
 });

@@ -12,7 +12,7 @@ describe("the Limits page", () => {
 
     // The fleet uses 7,500 of 12,500 VMs. The usable 10,000 VMs are 400 clusters, and 300 × 1.2^(19/12) is 400.4.
     expect(await readHeadline(page)).toMatch(
-      /^Closest limit: VMs per Prism Central, 60% used .*20% headroom.* is 10,000/
+      /^First limit: .* (?:VMs per Prism Central.* 400 clusters in September 2041)/
     );
     expect(await page.locator("#prism-vms").textContent()).toMatch(/60%.*7,50010,00012,500.*400 clustersSep 2041/);
 

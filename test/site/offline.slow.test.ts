@@ -1,7 +1,16 @@
 import {pathToFileURL} from "node:url";
 import type {Page} from "playwright-core";
 import {describe, expect, inject, test} from "vitest";
-import {chooseFromFileMenu, downloadText, enter, openDrawer, readHeadline, visit} from "./browser.js";
+import {
+  chooseFromFileMenu,
+  chooseOtherFile,
+  clickInRail,
+  downloadText,
+  enter,
+  openDrawer,
+  readHeadline,
+  visit
+} from "./browser.js";
 import {revealSection} from "./rendering.js";
 
 describe("page loading", () => {
@@ -96,7 +105,8 @@ describe("recovery without a reload", () => {
       await page.context().unroute(file);
       await enter(page, "Workload clusters", "14");
       await revealSection(page, "layouts");
-      await expect.poll(() => page.locator(".layouts").textContent()).toContain("Several with failover");
+      await revealSection(page, "details");
+      await page.locator(".utilization").waitFor();
       expect(await page.locator(".unloaded, .observablehq--error").count()).toBe(0);
     }
   );
@@ -104,13 +114,13 @@ describe("recovery without a reload", () => {
   test("reports code that could not load, and requests it again on the next click", async () => {
     const {page} = await visit("?clusters=300");
     await page.context().route(/architecture-svg|\/panel\./, (route) => route.abort());
-    await page.getByRole("button", {name: "Download SVG: architecture"}).click();
+    await chooseOtherFile(page, "Architecture diagram (SVG)");
     await page.getByRole("button", {name: "Try again"}).waitFor();
-    await page.getByRole("button", {name: "Settings", exact: true}).click();
+    await clickInRail(page, "All settings");
     await page.getByText("The settings could not be loaded").waitFor();
 
     await page.context().unroute(/architecture-svg|\/panel\./);
-    expect(await downloadText(page, "Download SVG: architecture")).toContain("<svg");
+    expect(await downloadText(page, "Architecture diagram (SVG)")).toContain("<svg");
     await openDrawer(page);
     expect(await page.locator(".unloaded").count()).toBe(0);
   });
@@ -118,11 +128,11 @@ describe("recovery without a reload", () => {
 
 describe("after another release replaces the site's files", () => {
   test.each<[string, (page: Page) => Promise<void>]>([
-    ["the Excel workbook", (page) => page.getByRole("button", {name: "Workbook (Excel)"}).click()],
+    ["the Excel workbook", (page) => chooseOtherFile(page, "Workbook (Excel)")],
     ["Save as web page", (page) => chooseFromFileMenu(page, "Save as web page")]
   ])("%s offers to reload the page", async (_, download) => {
     const {page} = await visit("pages/bill?clusters=300");
-    await page.getByRole("button", {name: "Purchase list (CSV)"}).waitFor();
+    await page.getByRole("button", {name: "Export BOM (CSV)"}).waitFor();
     await page.context().route(/\/_(file|import|node)\//, (route) => route.fulfill({status: 404}));
     await download(page);
     await page.getByText("reload the page if the site was updated").waitFor();

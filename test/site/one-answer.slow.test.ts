@@ -7,7 +7,7 @@ import {expect, inject, test} from "vitest";
 import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-defaults.js";
 import {addMonths, formatShortMonth, getFirstDayOfNextMonth} from "../../src/lib/model/base/forecast-dates.js";
 import {commandOutput} from "../support/cli-files.js";
-import {downloadText, exportBom, openAll, readText, visit} from "./browser.js";
+import {downloadText, exportBom, openAll, openPools, readText, visit} from "./browser.js";
 import {TODAY} from "./clock.js";
 import {open} from "./page-load.js";
 import {revealSection, waitForCurrentResults} from "./rendering.js";
@@ -36,7 +36,7 @@ const MONTHLY = "Monthly (OpEx)";
 const AMORTIZED = "Amortized monthly";
 const TCO = "3-year TCO";
 const BUDGET = "P90 budget";
-const CURRENT_LAYOUT = ".layouts .chosen [data-label$=TCO] b";
+const CURRENT_LAYOUT = ".layouts .selected [data-label$=TCO] b";
 
 /** Returns the first group of a pattern, with month names shortened to three letters. */
 function read(text: string, pattern: RegExp): string {
@@ -70,7 +70,8 @@ async function readCli(query: string) {
   };
 }
 
-const readBomTotals = async (page: Page) => (await page.locator(".bom tfoot td.figure").allTextContents()).slice(0, 4);
+const readBomTotals = async (page: Page) =>
+  (await page.locator(":is(#nodes, .bom) tfoot [data-column]").allTextContents()).slice(0, 4);
 
 /** Opens each page once, and returns its texts and downloads. */
 async function readSite(query: string) {
@@ -88,24 +89,25 @@ async function readSite(query: string) {
   await revealSection(page, "details");
   const overview = {
     heading: await text("h1"),
+    lead: await text(".lead"),
     figures: await text(".key-figures"),
-    actions: await text("ol.do"),
-    layout: await text(CURRENT_LAYOUT),
+    actions: await text(".next-steps"),
     utilization: await text(".utilization tbody tr"),
-    totals: await readBomTotals(page),
+    totals: await page.locator(".tier-table tfoot :is(.size, .size + .numeric)").allTextContents(),
     csv: await exportBom(page)
   };
 
   await openPage("bill");
+  await openPools(page);
   const bom = {
     heading: await text("h1"),
-    lead: await text(".lead"),
+    costs: await page.locator("#nodes tfoot [data-column]").filter({hasText: /[$€]/}).allTextContents(),
     pools: await text(".pool-table"),
     totals: await readBomTotals(page),
     csv: await exportBom(page)
   };
 
-  await openPage("limits", "room");
+  await openPage("limits");
   const firstToRunOut = await text("#room .runs-out tbody tr");
 
   await openPage("orders");
@@ -143,10 +145,10 @@ test.each(plans)("$name has one BOM, cost, capacity, runway and next order", asy
   };
   expectOneValue({
     csv: ["Quantity", "Total vCPU", "Total RAM", "Total disk"].map((name) => sumColumn(name).toLocaleString("en-US")),
-    overview: overview.totals,
     bom: bom.totals,
     memo: memo.totals
   });
+  expectOneValue({csv: ["Quantity", "Total vCPU"].map(sumColumn), overview: overview.totals.map(toNumber)});
   if (plan.isRunning) expectOneValue({overview: overview.heading, bom: bom.heading});
 
   // The amortized cost is omitted if it equals the monthly cost.
@@ -156,9 +158,11 @@ test.each(plans)("$name has one BOM, cost, capacity, runway and next order", asy
     cli: readAmounts(costReport, bomCosts).map(toNumber),
     csv: bomCosts.map((name) => sumColumn(name.split(" ")[0] ?? ""))
   });
+  expectOneValue({cli: readAmounts(costReport, bomCosts).filter(toNumber), bom: bom.costs});
+  const overviewCosts = [UPFRONT, MONTHLY, AMORTIZED].filter((name) => overview.figures.includes(name));
+  expect.soft(overviewCosts).toHaveLength(1);
   for (const [place, text, names] of [
-    ["overview", overview.figures, [UPFRONT, overview.figures.includes(AMORTIZED) ? AMORTIZED : MONTHLY, TCO]],
-    ["bom", bom.lead, bomCosts],
+    ["overview", overview.figures, [...overviewCosts, TCO]],
     ["cost", cost, [...bomCosts, TCO, BUDGET]],
     ["memo", memo.figures, [...bomCosts, TCO, BUDGET]]
   ] as const)
@@ -166,7 +170,6 @@ test.each(plans)("$name has one BOM, cost, capacity, runway and next order", asy
   const amount = /([$€][\d,]+)/;
   expectOneValue({
     cli: readAmounts(costReport, [TCO])[0],
-    overviewLayouts: read(overview.layout, amount),
     layouts: read(layout, amount)
   });
 
@@ -175,7 +178,8 @@ test.each(plans)("$name has one BOM, cost, capacity, runway and next order", asy
   expect.soft(fullPools.length > 0).toBe(Boolean(plan.isLimitedByPool));
   expectOneValue({
     cli: read(report, /Capacity:\s([\d,]+)/),
-    overview: read(overview.figures, /Capacity: ([\d,]+) clusters/),
+    // The runway of a running cluster is followed by the runway after the order, and the lead has the capacity.
+    overview: read(plan.isRunning ? overview.lead : overview.figures, /Capacity: ([\d,]+) clusters/),
     overviewTable: read(overview.utilization, /([\d,]+) clusters\s+[A-Z]/),
     orders: read(orders.lead, /supports ([\d,]+) clusters/),
     limits: read(firstToRunOut, /([\d,]+) clusters\s+(?:full|reached)/),
@@ -183,13 +187,13 @@ test.each(plans)("$name has one BOM, cost, capacity, runway and next order", asy
   });
 
   // The dates
-  const runwayMonths = Number(read(overview.figures, /runway\s+(\d+)/));
+  const runwayMonths = Number(read(overview.figures, /Runway\s+(\d+)/));
   expectOneValue({
     runway: formatShortMonth(addMonths(getFirstDayOfNextMonth(TODAY), runwayMonths)),
     overviewTable: read(overview.utilization, /clusters\s+(\w+\s\d{4})/),
     limits: read(firstToRunOut, /(?:full|reached) in (\w+\s\d{4})/)
   });
-  const nextOrder = /By (\w+ \d{4}): (?:Order|Reserve|Launch|Add \d+ workers?) /;
+  const nextOrder = /By (\w+\s\d{4}):?\s+(?:Order|Reserve|Launch|Add \d+ workers?) /;
   expectOneValue({
     overview: read(overview.actions, nextOrder),
     memo: read(memo.text, nextOrder),

@@ -6,7 +6,7 @@ import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
 import {formatAddress} from "../../src/lib/inputs/scenario/address.js";
 import {commandOutput} from "../support/cli-files.js";
-import {downloadText, exportBom, readText, visit} from "./browser.js";
+import {downloadText, exportBom, openAll, openPools, readText, visit} from "./browser.js";
 import {TODAY} from "./clock.js";
 import {scrollIntoView, waitForCurrentResults} from "./rendering.js";
 
@@ -37,6 +37,7 @@ describe("the BOM on screen", () => {
     expect([sumColumn(await exportBom(page), "Total vCPU")]).toEqual(readNumbers(figures, /([\d,]+)\s+vCPU/g));
 
     const bill = await visit(`pages/bill?${query}`);
+    await openPools(bill.page);
     await waitForCurrentResults(bill.page);
     const grows = readNumbers(await readText(bill.page, ".pool-table"), /Grows at ([\d,]+)/g);
     expect([Math.min(...grows)]).toEqual(readNumbers(figures, /Capacity: ([\d,]+)/g));
@@ -58,15 +59,15 @@ describe("the BOM on screen", () => {
     await expect.poll(readVcpu).toBe(ordered);
   });
 
-  test("adds up in the diagram with the guide's sizing", async () => {
+  test("adds up in the tier table with the guide's sizing", async () => {
     const {page} = await visit("", {example: true});
-    await page.getByRole("button", {name: "NKP guide"}).click();
+    await page.getByRole("combobox", {name: "Sizing method"}).selectOption("guide");
     await expect.poll(() => readText(page, ".key-figures")).toContain("1,866");
     await waitForCurrentResults(page);
 
-    const [total, ...cards] = readNumbers(await readText(page, ".zone.global"), /(\d+) vCPU/g);
-    expect(sum(cards)).toBe(total);
-    expect(await readText(page, "ol.do li")).toContain("Reserve 1,866 vCPU");
+    const tiers = await page.locator(".tier-table tbody .size + .numeric").allTextContents();
+    expect(sum(readNumbers(tiers.join(" "), /(\d[\d,]*)/g))).toBe(1_866);
+    expect(await readText(page, ".next-steps li")).toContain("Reserve 1,866 vCPU");
   });
 
   test("dims what depends on the server while a slider moves", async () => {
@@ -95,9 +96,10 @@ describe("a download right after a change", () => {
     ["pages/orders", "Export orders (CSV)"],
     ["pages/bill", "Export BOM (CSV)"],
     ["pages/targets", "Export CSV: storage"],
-    ["", "Download SVG: architecture"]
+    ["", "Architecture diagram (SVG)"]
   ])("on %j has the new plan in %s", async (path, name) => {
     const {page} = await visit(`${path}?${query}`);
+    await openAll(page, "#observablehq-main .menu");
     await scrollIntoView(page.getByRole("button", {name}).first());
     await waitForCurrentResults(page);
     const before = await downloadText(page, name);
@@ -105,7 +107,7 @@ describe("a download right after a change", () => {
     // One task changes the fleet and clicks, so that the page cannot catch up in between.
     const file = page.waitForEvent("download");
     await page
-      .getByRole("button", {name})
+      .getByRole("button", {name, includeHidden: true})
       .first()
       .evaluate((button: HTMLElement) => {
         const slider = document.querySelector("input[type=range]") as HTMLInputElement;

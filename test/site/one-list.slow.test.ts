@@ -1,4 +1,4 @@
-// Reads the list of options on the three pages that show it, and acts on its advice.
+// Reads the list of options on the two pages that show it, and acts on its advice.
 
 import type {Page} from "playwright-core";
 import {describe, expect, inject, test} from "vitest";
@@ -32,20 +32,17 @@ async function readList(page: Page): Promise<string[][]> {
 }
 
 test.each(sampleCases(Object.entries(referenceCases), 5))(
-  "the %s has one list on the Overview, Layouts and the memo",
+  "the %s has one list on Layouts and in the memo",
   async (_, draw) => {
     const query = toQuery(draw().input);
-    const {page, problems} = await visit(query);
-    await revealSection(page, "layouts");
-    const overview = await readList(page);
-    expect(overview.length).toBeGreaterThan(2);
+    const {page, problems} = await visit(`pages/layouts${query}`);
+    const list = await readList(page);
+    expect(list.length).toBeGreaterThan(2);
 
-    for (const name of ["layouts", "memo"]) {
-      // Each page must calculate its own list.
-      await page.addInitScript(() => sessionStorage.clear());
-      await open(page, `${inject("site")}pages/${name}${query}`);
-      expect(await readList(page), name).toEqual(overview);
-    }
+    // Each page must calculate its own list.
+    await page.addInitScript(() => sessionStorage.clear());
+    await open(page, `${inject("site")}pages/memo${query}`);
+    expect(await readList(page)).toEqual(list);
     expect(problems).toEqual([]);
   },
   180_000
@@ -59,7 +56,7 @@ describe("the Mutual plan", () => {
     expect(await readText(page, ".memo")).not.toMatch(/Biggest risk|must wait|Waits/);
 
     await page.getByRole("button", {name: "Add failover"}).click();
-    await page.locator(".layouts .chosen", {hasText: "2 hubs with failover"}).waitFor();
+    await page.locator(".layouts .selected", {hasText: "2 hubs with failover"}).waitFor();
     await waitForCurrentResults(page);
     expect(await readText(page, ".key-figures")).toContain(cheapest.at(-1));
     expect(await readText(page, ".memo")).not.toMatch(/Headroom recommends|Recommended/);

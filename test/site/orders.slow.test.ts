@@ -1,7 +1,16 @@
 import {csvParse} from "d3";
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
-import {downloadText, enter, goTo, openDrawer, readHeadline, settingsInAddress, visit} from "./browser.js";
+import {
+  choosePreset,
+  downloadText,
+  enter,
+  goTo,
+  openDrawer,
+  readHeadline,
+  settingsInAddress,
+  visit
+} from "./browser.js";
 import {reload} from "./page-load.js";
 import {revealSection, waitForCurrentResults} from "./rendering.js";
 import {findAxeViolations} from "./violations.js";
@@ -130,7 +139,7 @@ describe("a large plan's address", () => {
     const {page, problems} = await visit("pages/orders?clusters=60");
     const lengths: number[] = [];
     page.on("request", (request) => lengths.push(request.url().length, request.headers().referer?.length ?? 0));
-    await page.getByRole("combobox", {name: "Scale tier"}).selectOption("Extreme");
+    await choosePreset(page, "Extreme");
     await poll(() => settingsInAddress(page).clusters).not.toBe("60");
     await waitForCurrentResults(page);
     await button(page, "Mark as approved").click();

@@ -23,7 +23,7 @@ describe("overrides", () => {
 
     await expect.poll(() => page.url()).toContain("overrides=limit/prism-vms:25000");
     await page.reload();
-    await page.getByRole("button", {name: "1 override", exact: true}).click();
+    await page.getByRole("button", {name: "Overrides 1", exact: true}).click();
     await page.getByRole("button", {name: "Reset VMs per Prism Central"}).click();
     await expect.poll(readLimit).toMatch(/60%.*12,500/);
     expect(problems).toEqual([]);
@@ -32,9 +32,9 @@ describe("overrides", () => {
   test("are marked if they are withdrawn or have no effect, and dropped if they leave no capacity", async () => {
     const overrides = "metrics/bytes-per-sample:8,hosted/kamaji/cores:2,rule/worker-vcpu:16,rule/worker-memory:2";
     const {page, problems} = await visit(`?clusters=100&overrides=${overrides}`);
-    await page.getByRole("button", {name: "3 overrides (2 unused)"}).click();
+    await page.getByRole("button", {name: "Overrides 3 (2 unused)"}).click();
 
-    const readItem = (id: string) => page.locator("#override-list li", {hasText: id}).textContent();
+    const readItem = (id: string) => page.locator(".change-list li", {hasText: id}).textContent();
     expect(await readItem("metrics/bytes-per-sample")).toContain("use constant/bytes-per-sample");
     expect(await readItem("hosted/kamaji/cores")).toContain("has no effect");
     expect(await readItem("rule/worker-vcpu")).not.toContain("has no effect");

@@ -5,9 +5,19 @@ import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
 import {addMonths, formatShortMonth, getFirstDayOfNextMonth} from "../../src/lib/model/base/forecast-dates.js";
 import {formatSnapshot, lines} from "../support/cluster-snapshot.js";
-import {downloadText, openDrawer, phoneViewport, readHeadline, resize, visit} from "./browser.js";
+import {
+  clickInRail,
+  downloadText,
+  laptopViewport,
+  openDrawer,
+  phoneViewport,
+  readHeadline,
+  resize,
+  visit
+} from "./browser.js";
 import {findClippedElements} from "./clipped-elements.js";
 import {TODAY} from "./clock.js";
+import {findTemplateSyntax} from "./legibility.js";
 import {getBox, revealSection, scrollIntoView, waitForCurrentResults} from "./rendering.js";
 import {expectRoundedSum} from "./rounding.js";
 
@@ -24,30 +34,33 @@ describe("the Overview page", () => {
       "?clusters=50&to=200&centraliseMetrics=true&free=vcpu:64,memoryGiB:256&components=nkp-autoscaler:0,nkp-ceph:0,nkp-observer:0"
     );
     await revealSection(page, "details");
-    const runway = await textOf(page, '.key-figures > :has(dt:text("Capacity runway"))');
+    const runway = await textOf(page, '.key-figures > :has(dt:text("Runway"))');
     const [, months, capacity] = /(\d+)\s+months?\s*Capacity: (\d+) clusters/.exec(runway) ?? [];
     const start = getFirstDayOfNextMonth(TODAY);
     const formatPattern = (monthsEarlier: number) =>
       formatShortMonth(addMonths(start, Number(months) - monthsEarlier)).replace(/\s/, "\\w* ");
     // The host arrives in the last month that starts within capacity, three months after it is ordered.
-    const [date, delivery, order] = [0, 1, 4].map(formatPattern);
-    expect(await textOf(page, "#steps .verdict")).toMatch(new RegExp(`need 1 more host in ${delivery}`));
+    const [date, order] = [0, 4].map(formatPattern);
     expect(await textOf(page, "#steps desc")).toMatch(
       new RegExp(`capacity of ${capacity} clusters in ${date}: .*memory`)
     );
-    expect(await textOf(page, ".do li:has-text('1 more host')")).toMatch(
-      new RegExp(`^By ${order}: .*runs out in ${date}, at ${capacity} workload clusters`)
+    const step = ".next-steps li:has-text('1 more host')";
+    expect(await textOf(page, step)).toMatch(new RegExp(`^By ${order}`));
+    expect(await page.locator(`${step} a`).first().getAttribute("title")).toMatch(
+      new RegExp(`runs out in ${date}, at ${capacity} workload clusters`)
     );
     expect(await textOf(page, ".utilization tbody tr")).toMatch(new RegExp(`of 256 GiB.*${capacity} clusters${date}`));
     expect(problems).toEqual([]);
   });
 
-  test("leads with what it is sized for and one reason, and has no warning for the example or the default plan", async () => {
+  test("leads with its management clusters and what it is sized for, and has no warning for the example or the default plan", async () => {
     for (const query of ["", "?clusters=60"]) {
       const {page} = await visit(query, {example: true, folded: false});
       await revealSection(page, "details");
 
-      expect(await textOf(page, ".lead")).toMatch(/^Sized for [^.]+\. (Size for growth\. )?[^.]+(\.\d[^.]+)?\.\s*$/);
+      expect(await textOf(page, ".lead")).toMatch(
+        /^One management cluster( per region)?[,.] [Ss]ized for [^.]+\.( Size for growth\.)?\s*$/
+      );
       // The design options state what the alternatives give up.
       expect(await page.locator(".warning:not(#layouts *), .level-warning").allTextContents()).toEqual([]);
     }
@@ -64,26 +77,24 @@ describe("the Overview page", () => {
     expect((await getBox(page.locator("h1"))).y).toBeLessThan(phoneViewport.height / 3);
   });
 
-  test("replaces that reason with a decisive risk on the same line, and applies its remedy at the stated price", async () => {
+  test("states a decisive risk on one line, and applies its remedy at the stated price", async () => {
     const {page} = await visit("?clusters=300&regions=Madrid,Milan&hosts=new&sizedFor=first-order", {
-      viewport: {width: 1280, height: 720}
+      viewport: laptopViewport
     });
-    const remedy = page.locator(".lead").getByRole("button", {name: "Compare with Regional"});
+    const remedy = page.locator(".headline-alert").getByRole("button", {name: "Compare with Regional"});
     await remedy.waitFor();
     await waitForCurrentResults(page);
-    const lead = await textOf(page, ".lead");
-    const height = (await getBox(page.locator(".lead"))).height;
+    const alert = await textOf(page, ".headline-alert");
+    expect((await getBox(page.locator(".headline-alert"))).height).toBeLessThan(35);
     const tco = amount(await textOf(page, '.key-figures [data-explain="summary.tcoUsd"]'));
-    expect(lead).toContain("Losing Madrid leaves Milan unmanaged for 3 months.");
-    expect(lead).not.toMatch(/\d% of the /);
+    expect(alert).toContain("Losing Madrid leaves Milan unmanaged for 3 months.");
 
     await remedy.click();
     await remedy.waitFor({state: "detached"});
     await waitForCurrentResults(page);
     expect(amount(await textOf(page, '.key-figures [data-explain="summary.tcoUsd"]')) - tco).toBe(
-      amount(/\+\$[\d,]+/.exec(lead)?.[0] ?? "")
+      amount(/\+\$[\d,]+/.exec(alert)?.[0] ?? "")
     );
-    expect((await getBox(page.locator(".lead"))).height).toBe(height);
   });
 
   test("does not offer the NKP guide on another platform", async () => {
@@ -101,7 +112,7 @@ describe("the Overview page", () => {
   });
 
   test("keeps the key figures on one row and the menu whole at 1280 × 720 with Settings open", async () => {
-    const {page} = await visit("", {example: true, viewport: {width: 1280, height: 720}});
+    const {page} = await visit("", {example: true, viewport: laptopViewport});
     await openDrawer(page);
     await waitForCurrentResults(page);
 
@@ -126,11 +137,12 @@ describe("the Overview page", () => {
 
   test("lets the user select bare metal, and then edit the servers and their price", async () => {
     const {page, problems} = await visit("?clusters=15&platform=argo-cd&managementTopology=compact");
+    await clickInRail(page, "Hardware");
     await page.getByRole("button", {name: "Bare metal", exact: true}).click();
-    await expect.poll(() => textOf(page, "#bill .footnote"), {timeout: 10_000}).toContain("4 servers");
-    expect(await textOf(page, ".key-figures")).toContain("3 nodes");
+    await expect.poll(() => textOf(page, "h1"), {timeout: 10_000}).toContain("4 servers");
+    expect(await textOf(page, ".tier-table tfoot")).toContain("3 nodes");
 
-    await page.getByRole("link", {name: "Edit servers"}).click();
+    await page.locator(".tier-table").getByRole("link", {name: "Servers"}).click();
     const cores = page.getByLabel(/^Cores per server/);
     await cores.focus();
     await cores.selectOption("32");
@@ -149,28 +161,23 @@ describe("the Overview page", () => {
     expect(problems).toEqual([]);
   });
 
-  test("shows BOM tier costs and a layout TCO that match the summary at the top", async () => {
+  test("shows tier costs that add up, in the display currency and with their sources", async () => {
     const {page} = await visit("?clusters=900&provider=metal3&etcdNodes=own&centraliseMetrics=true&currency=EUR:0.92", {
       folded: false
     });
     await revealSection(page, "layouts");
     await waitForCurrentResults(page);
-    const headings = await page.locator(".bom thead th").allTextContents();
-    const column = async (heading: string) => {
-      const cells = page.locator(`.bom tbody tr > :nth-child(${headings.indexOf(heading) + 1})`);
-      return (await cells.allTextContents()).map(amount);
-    };
-    expect(sum(await column("Upfront"))).toBeGreaterThan(0);
-    expectRoundedSum(await column("Upfront"), amount(await keyFigure(page, "Upfront")));
-    expectRoundedSum(await column("Monthly"), amount(await keyFigure(page, "Monthly")));
-    expect(await textOf(page, ".layouts .chosen [data-label$=TCO] b")).toContain(await keyFigure(page, "TCO"));
+    const costs = await page.locator(".tier-table tbody .cost").allTextContents();
+    expect(costs.length).toBeGreaterThan(3);
+    expectRoundedSum(costs.map(amount), amount(await textOf(page, ".tier-table tfoot .cost")));
+    expect(await textOf(page, ".tier-table .servers .price b")).toBe(await keyFigure(page, "Upfront"));
     expect(await page.locator("#observablehq-main").textContent()).not.toContain("$");
 
     // Figures lead to their sources.
     await page.locator('.key-figures [data-explain^="cost.eachMonth"]').click();
     expect(await textOf(page, "dialog.explain h2")).toMatch(/^Why €/);
     await page.keyboard.press("Escape");
-    await page.locator('.bom tr:has-text("Dedicated etcd") [data-explain$=".iops"]').click();
+    await page.locator('[data-tier=etcd] [data-explain$=".iops"]').click();
     expect((await page.locator("dialog.explain").allInnerTexts()).join()).not.toMatch(/\.csv|headroom explain/);
     await page.getByText("CLI path and data files").click();
     await expect.poll(() => textOf(page, "dialog.explain .paths")).toMatch(/headroom explain .*data\/.*\.csv/);
@@ -204,9 +211,9 @@ describe("the Overview page", () => {
     expect(problems).toEqual([]);
   });
 
-  test("updates the BOM live during a slider drag if it is in view, and otherwise afterward", async () => {
+  test("updates the tier table live during a slider drag if it is in view, and otherwise afterward", async () => {
     const {page, problems} = await visit("?clusters=300&centraliseMetrics=true&provider=aws", {
-      viewport: {width: 1440, height: 600}
+      viewport: {width: 1440, height: 200}
     });
     await waitForCurrentResults(page);
     const total = '[data-explain="cost.eachMonth.plan"]';
@@ -219,15 +226,15 @@ describe("the Overview page", () => {
           await new Promise((painted) => requestAnimationFrame(() => setTimeout(painted)));
         }
         const read = (section: string) => document.querySelector(`${section} ${selector}`)?.textContent;
-        return read(".bom") === read(".key-figures");
+        return read(".tier-table") === read(".key-figures");
       }, total);
 
     expect(await dragAndCompareTotals()).toBe(false);
     await waitForCurrentResults(page);
-    expect(await textOf(page, `.bom ${total}`)).toBe(await textOf(page, `.key-figures ${total}`));
+    expect(await textOf(page, `.tier-table ${total}`)).toBe(await textOf(page, `.key-figures ${total}`));
     await expect.poll(() => page.locator("#bill [aria-busy=true]").count()).toBe(0);
 
-    await scrollIntoView(page.locator(".bom"));
+    await scrollIntoView(page.locator(".tier-table"));
     await waitForCurrentResults(page);
     expect(await dragAndCompareTotals()).toBe(true);
     expect(problems).toEqual([]);
@@ -245,57 +252,43 @@ describe("the Overview page", () => {
       };`);
     await page.reload();
     await expect.poll(() => keyFigure(page, "TCO")).toContain("comparing…");
-    expect(await keyFigure(page, "Capacity runway")).toContain("comparing…");
+    expect(await keyFigure(page, "Runway")).toContain("comparing…");
 
     await page.evaluate("releaseBaseline()");
     await waitForCurrentResults(page);
     expect(await keyFigure(page, "TCO")).toMatch(/\+\$[\d,]+$/);
   });
 
-  test("keeps keyboard focus when toggling a BOM tier or the sizing method redraws the diagram", async () => {
+  test("keeps keyboard focus when a tier's switch or the sizing method redraws the tier table", async () => {
     const {page, problems} = await visit("", {example: true});
     const thanos = page.getByRole("switch", {name: "Thanos"});
-    const readMonthly = async () => amount(await textOf(page, '.bom tfoot [data-explain^="cost.eachMonth"]'));
+    const readMonthly = async () => amount(await textOf(page, ".tier-table tfoot .cost"));
     const before = await readMonthly();
     await thanos.press("Space");
     await expect.poll(() => thanos.isChecked()).toBe(false);
     await waitForCurrentResults(page);
     expect(await focusedName(page)).toBe("Thanos");
-    const tooltip = await page.locator(".card.off .offer-price").getAttribute("title");
+    const tooltip = await page.locator("[data-tier=thanos] .offer-price").getAttribute("title");
     const price = amount(tooltip?.split("/month")[0] ?? "");
     const saved = before - (await readMonthly());
     expect(Math.abs(price - saved)).toBeLessThanOrEqual(1);
     await page.keyboard.press("Space");
     await expect.poll(() => thanos.isChecked()).toBe(true);
 
-    await page.getByRole("group", {name: "Sizing method"}).getByRole("button", {name: "NKP guide"}).press("Enter");
-    await expect
-      .poll(() => readHeadline(page))
-      .toMatch(/^The NKP scaling guide recommends 3 management clusters in 3 regions for 1,800 clusters/);
+    await page.getByRole("combobox", {name: "Sizing method"}).press("ArrowDown");
+    await expect.poll(() => readHeadline(page)).toMatch(/^The NKP guide puts 1,800 clusters on \d+ VMs/);
     await waitForCurrentResults(page);
-    expect(await focusedName(page)).toBe("NKP guide");
+    expect(await focusedName(page)).toBe("Sizing method");
     expect(await thanos.isDisabled()).toBe(true);
     expect(problems).toEqual([]);
   });
 
-  test("shows a region's blast radius when the region is clicked", async () => {
-    const {page} = await visit("?clusters=900&regions=us,eu,apac&layout=multi");
-    await page.locator(".region .fleet").first().click();
-    expect(await textOf(page, ".blast-radius")).toMatch(/^If us fails: 300 clusters down, 600 running but unmanaged/);
-    expect(await page.locator(".region .tag").allTextContents()).toEqual(["Down", "Unmanaged", "Unmanaged"]);
-
-    await page.getByRole("button", {name: "eu: show blast radius"}).press("Enter");
-    expect(await textOf(page, ".blast-radius")).toBe("If eu fails: 300 clusters down (33% of the fleet).");
-    await page.keyboard.press("Enter");
-    expect(await page.locator(".region .tag").count()).toBe(0);
-  });
-
-  test("fits a diagram of 200 management clusters on screen and downloads it as SVG", async () => {
+  test("fits 200 management clusters on screen and downloads their diagram as SVG", async () => {
     const {page, problems} = await visit("?clusters=20000&regions=us,eu,apac&managementClusters=200");
-    const counts = await page.locator(".region .card b").filter({hasText: "×"}).allTextContents();
-    expect(sum(counts, amount)).toBe(200);
-    expect((await getBox(page.locator(".architecture"))).height).toBeLessThan(700);
-    expect(await downloadText(page, "Download SVG")).toMatch(/^<svg .*200 management clusters/);
+    const counts = await page.locator(".tier-table thead .hub > div").allTextContents();
+    expect(sum(counts, (text) => amount(/\d+ m/.exec(text)?.[0] ?? ""))).toBe(200);
+    expect((await getBox(page.locator(".tier-table"))).height).toBeLessThan(700);
+    expect(await downloadText(page, "Architecture diagram (SVG)")).toMatch(/^<svg .*200 management clusters/);
 
     await resize(page, phoneViewport);
     expect(await findClippedElements(page)).toEqual([]);
@@ -315,13 +308,14 @@ describe("the Overview page", () => {
     await openDrawer(page);
     const drawer = page.locator(".drawer");
     const figures = await getBox(page.locator(".key-figures"));
-    expect(figures.x + figures.width).toBeLessThanOrEqual((await drawer.boundingBox())?.x ?? 0);
+    const {x, width} = await getBox(drawer);
+    expect(figures.x).toBeGreaterThanOrEqual(x + width);
 
     await page.locator(".key-figures .number").first().press("Enter");
     await page.keyboard.press("Escape");
     expect([await page.locator("dialog[open]").count(), await drawer.isVisible()]).toEqual([0, true]);
     await page.keyboard.press("Escape");
-    expect([await drawer.isVisible(), await focusedName(page)]).toEqual([false, "Settings"]);
+    expect([await drawer.isVisible(), await focusedName(page)]).toEqual([false, "All settings"]);
   });
 
   test("replaces the example fleet when a cluster snapshot is dropped on the page", async () => {
@@ -339,7 +333,8 @@ describe("the Overview page", () => {
       .poll(() => textOf(page, ".title .lead"))
       .toMatch(/^Capacity: 1\d\d clusters, limited by etcd database size/);
     expect(await page.getByRole("textbox", {name: "Workload clusters", exact: true}).inputValue()).toBe("140");
-    await expect.poll(() => textOf(page, "#steps .verdict")).toMatch(/6 nodes/);
+    await expect.poll(() => textOf(page, "h1")).toMatch(/6 nodes/);
+    expect(await findTemplateSyntax(page)).toEqual([]);
     expect(problems).toEqual([]);
   });
 });

@@ -104,7 +104,7 @@ describe("pages added to a fresh clone", () => {
     expect(await page.locator(".bom").textContent()).toContain("for growth");
     const upfront = await page.locator("#upfront").textContent();
     expect(await page.locator(".bom tfoot").textContent()).toContain(upfront);
-    expect(await page.locator(".architecture").textContent()).toContain("1,800 clusters");
+    expect(await page.locator(".diagram").textContent()).toContain("1,800 clusters");
     expect(await page.locator("#euros").textContent()).toBe("€1,840.00 −€0.92");
     expect(await page.locator("#racks").textContent()).toBe("2");
     expect(await page.locator("#named :is(rect, input[type=range])").count()).toBe(4);

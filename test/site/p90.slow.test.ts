@@ -1,6 +1,6 @@
 import {expect, test} from "vitest";
-import {enter, visit} from "./browser.js";
-import {scrollIntoView, waitUntilStable} from "./rendering.js";
+import {enter, openPools, visit} from "./browser.js";
+import {waitUntilStable} from "./rendering.js";
 
 const slow = {timeout: 60_000};
 
@@ -9,8 +9,8 @@ test("sizing for the P90 leaves no pool whose P90 exceeds its nodes", async () =
     "pages/bill?clusters=600&machines=12000&centraliseMetrics=true&basis=demand&v=12"
   );
   const button = page.getByRole("button", {name: /^Size for the P90 \(\+\$/});
-  const overflowing = page.locator('.pool-bar .p90[style*="width: 100"]');
-  await scrollIntoView(page.locator(".pool-table"));
+  const overflowing = page.locator('.meter .later[style*="width: 100"]');
+  await openPools(page);
   await button.waitFor(slow);
   expect(await overflowing.count()).toBeGreaterThan(0);
 

@@ -3,11 +3,12 @@ import {watchFirstScreen} from "../../scripts/bench/first-screen.js";
 import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-defaults.js";
 import {movedPages} from "../../src/navigation/moved.js";
 import {
-  desktopViewport,
   expandSections,
   explainsNumber,
+  laptopViewport,
   paths,
   phoneViewport,
+  projectorViewport,
   readHeadline,
   resize,
   visit
@@ -15,9 +16,10 @@ import {
 import {findClippedElements} from "./clipped-elements.js";
 import {findCollisions} from "./collisions.js";
 import {countFirstScreenBytes, countScriptBytes} from "./first-screen.js";
+import {findClippedCells, findSmallText, findTemplateSyntax} from "./legibility.js";
 import {open} from "./page-load.js";
 import {pruneRepeatedElements} from "./prune-repeated-elements.js";
-import {revealAllSections, waitUntilStable} from "./rendering.js";
+import {revealAllSections, waitForPaint, waitUntilStable} from "./rendering.js";
 import {findAxeViolations} from "./violations.js";
 
 /** These are the gzipped bytes of each complete page's scripts in release 0.10.0, at commit eae9d47ea. */
@@ -41,6 +43,20 @@ const releasedBytes: Readonly<Record<string, number>> = {
 /** The memo had no chart in that release, and now needs Plot for its map. */
 const isPlotScript = (url: string) => /bundle\/(plot|d3-geo)\./.test(url);
 
+const viewports = [phoneViewport, projectorViewport, laptopViewport];
+
+/** These axe rules depend on the size of an element, or on a label or heading that a breakpoint can hide. */
+const LAYOUT_RULES = [
+  "target-size",
+  "scrollable-region-focusable",
+  "button-name",
+  "link-name",
+  "select-name",
+  "label",
+  "empty-table-header",
+  "heading-order"
+];
+
 describe("every page", () => {
   test("loads a small fleet without errors", async () => {
     const {page, problems} = await visit("");
@@ -50,6 +66,7 @@ describe("every page", () => {
       if (path) await open(page, inject("site") + path + query);
       await expect.poll(async () => (await readHeadline(page)).length, {message: path}).toBeGreaterThan(20);
       expect(await page.locator(".observablehq--error").allTextContents(), path).toEqual([]);
+      expect(await findTemplateSyntax(page), path).toEqual([]);
       expect(problems, path).toEqual([]);
     }
   });
@@ -72,7 +89,7 @@ describe("every page", () => {
       expect.soft((await readHeadline(page)).length).toBeGreaterThan(20);
       expect.soft(await page.locator(".observablehq--error").allTextContents()).toEqual([]);
       expect.soft(await page.locator("#observablehq-main").textContent()).not.toMatch(/undefined|NaN/);
-      expect.soft(await findCollisions(page), "overlapping text").toEqual([]);
+      expect.soft(await findTemplateSyntax(page), "template syntax").toEqual([]);
       const number = page.locator("#observablehq-main [data-explain]:not([data-explain=''])").first();
       if (await number.count()) {
         const text = (await number.textContent()) ?? "";
@@ -84,16 +101,27 @@ describe("every page", () => {
       await page.emulateMedia({media: "print"});
       expect.soft(await page.locator("h1").isVisible(), "the answer is on paper").toBe(true);
       await page.emulateMedia({media: null});
-      await resize(page, phoneViewport);
-      expect.soft(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(phoneViewport.width);
-      expect.soft(await findClippedElements(page), "clipped at 390 px").toEqual([]);
-      expect.soft(await findCollisions(page), "overlapping text at 390 px").toEqual([]);
-      await resize(page, desktopViewport);
+
+      for (const viewport of viewports) {
+        const at = `at ${viewport.width} px`;
+        await resize(page, viewport);
+        await waitForPaint(page); // A chart is drawn again in the frame after its container changes.
+        expect.soft(await page.evaluate(() => document.documentElement.scrollWidth), at).toBe(viewport.width);
+        expect.soft(await findClippedElements(page), `beyond the window ${at}`).toEqual([]);
+        expect.soft(await findClippedCells(page), `clipped cells ${at}`).toEqual([]);
+        expect.soft(await findSmallText(page), `small text ${at}`).toEqual([]);
+        expect.soft(await findCollisions(page), `overlapping text ${at}`).toEqual([]);
+      }
+
       await pruneRepeatedElements(page);
-      expect.soft(await findAxeViolations(page), "axe, light").toEqual([]);
+      expect.soft(await findAxeViolations(page), "axe at 1280 px").toEqual([]);
       await page.emulateMedia({colorScheme: "dark"});
       // Only contrast depends on the theme.
       expect.soft(await findAxeViolations(page, ["color-contrast"]), "axe, dark").toEqual([]);
+      for (const viewport of [phoneViewport, projectorViewport]) {
+        await resize(page, viewport);
+        expect.soft(await findAxeViolations(page, LAYOUT_RULES), `axe at ${viewport.width} px`).toEqual([]);
+      }
       expect.soft(problems).toEqual([]);
       expect.soft(requests.filter(({url}) => !url.startsWith(inject("site")))).toEqual([]);
     });

@@ -10,6 +10,7 @@ describe("the node pool table", () => {
   test("takes a count and a size by keyboard on a phone, and exports them", async () => {
     const {page, problems} = await visit(`pages/bill.html?${fleet}`);
     await resize(page, phoneViewport);
+    await page.getByRole("button", {name: /^Control plane, /}).press("Enter");
     const count = page.getByLabel(/^Control plane.*: nodes/);
     await count.focus();
     await page.keyboard.press("ArrowUp");
@@ -53,7 +54,7 @@ describe("the node pool table", () => {
     await page.context().close();
   });
 
-  test("opens from the diagram with the user's existing nodes, and links to their form", async () => {
+  test("opens from the tier table with the user's existing nodes, and links to their form", async () => {
     const nodes = "controlPlanes:3,workers:4,controlPlaneVcpu:8,workerVcpu:8,controlPlaneGiB:32,workerGiB:32";
     const {page, problems} = await visit(`?clusters=140&provider=openstack&ownNodes=${nodes}`);
     await page.getByRole("button", {name: "Platform workers: choose hardware"}).click();
@@ -61,7 +62,7 @@ describe("the node pool table", () => {
     await dialog.getByText(/^4 × 8 vCPU/).waitFor();
     expect(await dialog.getByRole("spinbutton").count()).toBe(0);
 
-    await dialog.getByRole("link", {name: /^Edit Platform workers/}).click();
+    await dialog.getByRole("link", {name: /^Edit what you have: Platform workers/}).click();
     expect(await page.getByRole("textbox", {name: "Pool 2: Nodes"}).inputValue()).toBe("4");
     expect(problems).toEqual([]);
     await page.context().close();

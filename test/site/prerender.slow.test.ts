@@ -35,7 +35,7 @@ test.each([
     await overview.click();
     const bom = await findPage(isOpen("bill"));
     expect(await bom.evaluate(`[${wasPrerendered}, ${readClusters}]`)).toEqual([true, "90"]);
-    await findPage(`${isOpen("bill")} && !document.querySelector("#nodes [aria-busy=true], .bar [aria-busy=true]")`);
+    await findPage(`${isOpen("bill")} && !document.querySelector("#nodes [aria-busy=true], .rail [aria-busy=true]")`);
 
     // This change leaves no time to prerender the page again.
     await bom.hover(".site a[href*=cost]");

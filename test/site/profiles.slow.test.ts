@@ -9,8 +9,18 @@ import {formatScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
 import {referenceCases} from "../answers/cases.js";
 import {catalog} from "../support/library.js";
 import {tempDirForTest} from "../support/temporary.js";
-import {chooseFromFileMenu, enter, exportBom, openDrawer, readText, settingsInAddress, visit} from "./browser.js";
-import {waitForCurrentResults} from "./rendering.js";
+import {
+  chooseFromFileMenu,
+  enter,
+  exportBom,
+  getRailButton,
+  openDrawer,
+  readChanges,
+  readText,
+  settingsInAddress,
+  visit
+} from "./browser.js";
+import {getBox, waitForCurrentResults} from "./rendering.js";
 
 const THUMB_PX = 18;
 const telco = formatScenarioQuery(referenceCases.telco().input, catalog);
@@ -19,17 +29,15 @@ const readTco = (page: Page) => page.locator(".key-figures > div", {hasText: "TC
 const readCount = async (page: Page, index: number) =>
   Number((await page.locator(".slider-head input").nth(index).inputValue()).replaceAll(",", ""));
 
-/** Presses the thumb and moves it to the stop nearest a value, without releasing it. */
-async function dragTo(slider: Locator, target: number): Promise<void> {
+/** Presses the thumb and moves it to a stop, without releasing it. The baseline is stop 10, and twice that is stop 20. */
+async function dragTo(slider: Locator, stop: number): Promise<void> {
   const {mouse} = slider.page();
-  const {x = 0, y = 0, width = 0, height = 0} = (await slider.boundingBox()) ?? {};
-  const [min = 0, max = 0, step = 1, value = 0] = await slider.evaluate((input: HTMLInputElement) =>
-    [input.min, input.max, input.step, input.value].map(Number)
-  );
-  const locate = (count: number) => x + THUMB_PX / 2 + ((width - THUMB_PX) * (count - min)) / (max - min);
-  await mouse.move(locate(value), y + height / 2);
+  const {x, y, width, height} = await getBox(slider);
+  const {max, value} = await slider.evaluate(({max, value}: HTMLInputElement) => ({max, value}));
+  const locate = (index: number) => x + THUMB_PX / 2 + ((width - THUMB_PX) * index) / Number(max);
+  await mouse.move(locate(Number(value)), y + height / 2);
   await mouse.down();
-  await mouse.move(locate(step * Math.round(target / step)), y + height / 2, {steps: 4});
+  await mouse.move(locate(stop), y + height / 2, {steps: 4});
 }
 
 async function release(page: Page): Promise<void> {
@@ -53,23 +61,22 @@ test("an imported fleet follows both sliders, and returns to the same BOM", asyn
   const [clusters, machines] = (await page.getByRole("slider").all()) as [Locator, Locator];
   expect(settingsInAddress(page).classes?.split(",").length).toBeGreaterThan(3);
 
-  await dragTo(clusters, 450);
+  await dragTo(clusters, 16);
   await expect.poll(() => readTco(page)).not.toBe(before.tco);
   await release(page);
   expect((await readCount(page, 1)) / before.machines).toBeCloseTo(1.5, 1);
 
   const withMoreClusters = await readTco(page);
-  await dragTo(machines, 1.9 * before.machines);
+  await dragTo(machines, 20);
   await expect.poll(() => readTco(page)).not.toBe(withMoreClusters);
   await release(page);
-  expect(await page.locator(".zones").first().textContent()).toContain("management cluster");
 
-  await dragTo(clusters, 300);
+  await dragTo(clusters, 10);
   await release(page);
-  await dragTo(machines, before.machines);
+  await dragTo(machines, 10);
   await release(page);
   expect({bom: await exportBom(page), tco: await readTco(page), machines: await readCount(page, 1)}).toEqual(before);
-  expect(await readText(page, ".what-if")).toBe("Change any input to compare.");
+  expect(await readText(page, ".plan-state")).toContain("Change any input to compare.");
   expect(problems).toEqual([]);
 });
 
@@ -78,7 +85,7 @@ test("the Scale map keeps the profiles, and selects the fleet that it showed", a
   await waitForCurrentResults(page);
   const map = page.locator("#map .chart svg").first();
   await map.hover();
-  await page.locator(".readout", {hasText: "Compared with your fleet"}).waitFor();
+  await page.locator(".readout", {hasText: "A new plan would start with"}).waitFor();
   const pointed = await page.locator(".readout-title b").textContent();
 
   await map.click();
@@ -89,12 +96,12 @@ test("the Scale map keeps the profiles, and selects the fleet that it showed", a
   expect(problems).toEqual([]);
 });
 
-test("a higher target changes the chip and the server, and the baseline's server can be kept", async () => {
+test("a higher target changes the Growth row and the server, and the baseline's server can be kept", async () => {
   const {page, problems} = await visit(telco);
   await openDrawer(page);
   await enter(page, "Target clusters", "4000");
   await expect.poll(() => settingsInAddress(page).profileGrowth).toBe("edge:3960,core:none");
-  await page.getByRole("button", {name: "Grows to 4,000"}).waitFor();
+  expect(await getRailButton(page, "Growth").textContent()).toContain("4,000");
 
   const keep = page
     .locator(".reasons p")
@@ -142,7 +149,7 @@ test("a returned web page opens as data, and can be compared with the open plan"
 
   await page.getByLabel("Scenario file").setInputFiles(path);
   await page.getByRole("button", {name: "Compare the two"}).click();
-  await expect.poll(() => readText(page, ".what-if")).toContain("+260 clusters");
+  expect(await readChanges(page)).toContain("+260 clusters");
   await expect.poll(() => readTco(page)).toBe(tco);
   expect(problems).toEqual([]);
 });

@@ -13,7 +13,7 @@ const readTicks = (page: Page) =>
       texts.flatMap((text) => (/^[\d,.]+(,\d{3}|k)$/.test(text.textContent ?? "") ? text.outerHTML : []))
     );
 
-async function fleetInBar(page: Page): Promise<string> {
+async function fleetInRail(page: Page): Promise<string> {
   const [clusters, machines] = await page
     .locator(".slider-head input")
     .evaluateAll((boxes) => boxes.map((box) => (box as HTMLInputElement).value));
@@ -42,14 +42,14 @@ describe("the Scale map page", () => {
     await getMap(page).hover({position: {x: 300, y: 300}});
     const pointed = await page.locator(".readout b").textContent();
     await getMap(page).click({position: {x: 300, y: 300}});
-    await expect.poll(() => fleetInBar(page)).toBe(pointed);
+    await expect.poll(() => fleetInRail(page)).toBe(pointed);
 
     await waitUntilStable(page);
     await pressEach(page, ["ArrowUp", "ArrowRight"]);
     const stepped = await page.locator(".readout b").textContent();
     expect(stepped).not.toBe(pointed);
     await page.keyboard.press("Enter");
-    await expect.poll(() => fleetInBar(page)).toBe(stepped);
+    await expect.poll(() => fleetInRail(page)).toBe(stepped);
     expect(problems).toEqual([]);
   });
 
@@ -119,7 +119,7 @@ describe("the Scale map page", () => {
 
       await page.mouse.click(x, y);
       await waitUntilStable(page);
-      expect(await fleetInBar(page)).toBe(`${clusters} clusters, 1,000 machines`);
+      expect(await fleetInRail(page)).toBe(`${clusters} clusters, 1,000 machines`);
       expect(await readoutFigures(page)).toEqual(hovered);
     }
     expect(problems).toEqual([]);
@@ -158,7 +158,7 @@ describe("the Scale map page", () => {
     await page.keyboard.press("Escape");
 
     await page.getByRole("button", {name: "Open the calculated Large plan"}).click();
-    await expect.poll(() => page.locator(".scale-tiers th.current b").textContent()).toBe("Large");
+    await expect.poll(() => page.locator(".scale-tiers th.selected b").textContent()).toBe("Large");
     await waitForPaint(page);
     expect(inTable).toEqual(expect.arrayContaining(await readoutFigures(page)));
     expect(problems).toEqual([]);

@@ -1,17 +1,16 @@
 import {describe, expect, test} from "vitest";
-import {visit} from "./browser.js";
-import {waitForPageLoad} from "./page-load.js";
+import {goTo, openAll, visit} from "./browser.js";
 
 describe("the comparison with the NKP scaling guide", () => {
-  test("matches the Overview's cost and can add the scaling guide's components to the plan", async () => {
-    const {page, problems} = await visit("?clusters=900&machines=22500&regions=a,b,c&currency=EUR:0.92");
+  test("matches the BOM's cost and can add the scaling guide's components to the plan", async () => {
+    const {page, problems} = await visit("pages/bill?clusters=900&machines=22500&regions=a,b,c&currency=EUR:0.92");
     const monthly = '[data-explain="cost.eachMonth.plan"]';
-    const onOverview = await page.locator(`.bom tfoot ${monthly}`).textContent();
-    await page.getByRole("link", {name: "Compare methods"}).click();
-    await waitForPageLoad(page);
+    const inBom = await page.locator(`#nodes tfoot ${monthly}`).textContent();
+    await goTo(page, "Sources");
+    await openAll(page, "details#beside");
 
     await page.getByRole("columnheader", {name: "NKP guide (XL)"}).waitFor();
-    expect(await page.locator(`#beside [data-plan=calculated] ${monthly}`).textContent()).toBe(onOverview);
+    expect(await page.locator(`#beside [data-plan=calculated] ${monthly}`).textContent()).toBe(inBom);
     expect(await page.locator(".guide-comparison").textContent()).not.toContain("$");
 
     // The guide's XL tier has 80 vCPU of etcd in each of three regions.

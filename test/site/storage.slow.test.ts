@@ -73,7 +73,7 @@ describe("the IOPS and network page", () => {
     await section.getByText(/must be a number above 0/).waitFor();
     await upload(fioFile(fioJob()));
     await expect.poll(() => field.inputValue()).toMatch(/^[\d.]+$/);
-    expect(new URL(page.url()).searchParams.get("s.latency")).toBe(await field.inputValue());
+    await expect.poll(() => new URL(page.url()).searchParams.get("etcdDiskMs")).toBe(await field.inputValue());
     expect(problems).toEqual([]);
   });
 });
@@ -81,12 +81,15 @@ describe("the IOPS and network page", () => {
 describe("the license note", () => {
   test("leads from the Overview to the license prices, and disappears once all are entered", async () => {
     const {page} = await visit("?clusters=300");
-    await page.getByRole("link", {name: "without licenses"}).first().click();
+    await page
+      .getByRole("link", {name: /^no .*licenses/})
+      .first()
+      .click();
     await page.locator("#not-included").getByRole("heading").first().waitFor();
 
     const licensed = await visit("?clusters=300&prices=onprem/licence-usd-per-core:350&licences=managementVcpu:70");
     await licensed.page.locator(".key-figures").waitFor();
-    expect(await licensed.page.getByRole("link", {name: "without licenses"}).count()).toBe(0);
+    expect(await licensed.page.getByRole("link", {name: /^no .*licenses/}).count()).toBe(0);
   });
 });
 
@@ -98,12 +101,13 @@ describe("the requirements per volume", () => {
     const etcd = page.locator("#disks tr", {hasText: "Dedicated etcd"});
     const read = async (label: string) =>
       Number((await etcd.locator(`[data-label="${label}"]`).innerText()).replace(/\D/g, ""));
-    const [bar, peak, tick] = await Promise.all(
-      [".pool-bar", ".pool-bar i:not(.tick)", ".tick"].map((selector) => getBox(etcd.locator(selector)))
-    );
+    const meter = etcd.locator(".meter");
+    const bar = await getBox(meter);
+    const peak = await getBox(meter.locator("i:not(.later)"));
+    const tickPx = await meter.evaluate((element) => Number.parseFloat(getComputedStyle(element, "::after").left));
 
-    const drawn = Number(peak?.width) / (Number(tick?.x) + Number(tick?.width) - Number(bar?.x));
-    expect(peak?.x).toBe(bar?.x);
+    const drawn = peak.width / tickPx;
+    expect(peak.x).toBe(bar.x);
     expect(drawn).toBeCloseTo((await read("Expected peak write IOPS")) / (await read("Min. write IOPS")), 1);
   });
 

@@ -28,11 +28,11 @@ describe("the Health check page", () => {
       ["h1", "#cluster", ".drop"].map(async (part) => (await getBox(page.locator(part))).y)
     );
     expect(tops).toEqual(tops.toSorted((a, b) => a - b));
-    expect(await page.locator(".scenario").isVisible()).toBe(false);
+    expect(await page.locator(".rail").isVisible()).toBe(false);
 
     // Loading a snapshot shows recommendations and updates the plan.
     await drop("headroom-cluster.txt", formatSnapshot(lines));
-    await page.locator(".scenario").waitFor();
+    await page.locator(".rail").waitFor();
     await expect.poll(() => readHeadline(page)).toMatch(/^Your 7 nodes are (large enough|too small)/);
     await expect
       .poll(() => page.locator(".steps pre").allTextContents())
@@ -104,20 +104,17 @@ describe("the Health check page", () => {
       .poll(() => page.locator("#changes").textContent())
       .toMatch(/is now 140 \(up 10\).*from 650 to 1,100 MB/);
     expect(await page.locator("#differences").textContent()).toContain("has 140 workload clusters; the plan has 60");
-    const healthCheckTexts = (await page.locator(".steps li > b").allTextContents()).map((step) => step.toLowerCase());
+    const healthCheckTexts = (await page.locator(".steps li > b").allTextContents()).map((step) =>
+      // The Overview shortens the month, and has no colon after the date.
+      step.toLowerCase().replace(/^(by \w{3})\w*(\s\d{4}):/, "$1$2")
+    );
     const address = await page.evaluate(() => location.href); // page.url() omits the defaults version.
     await drop(snapshotOn(monthsAgo(0), 7, ["1234567", "89"]));
     await expect.poll(() => page.locator(".drop [role=status]").textContent()).toContain("two different clusters");
     await open(page, address.replace("pages/verification", ""));
-    await page.locator("#steps .do li").first().waitFor();
-    const onOverview = await page.locator("#steps .do li").evaluateAll((items) =>
-      items.map(({childNodes}) =>
-        Array.from(childNodes, ({textContent}) => textContent)
-          .slice(0, -1)
-          .join("")
-          .toLowerCase()
-      )
-    );
+    await page.locator(".next-steps li").first().waitFor();
+    const steps = await page.locator(".next-steps li").allTextContents();
+    const onOverview = steps.map((step) => step.toLowerCase());
     const dated = onOverview.filter((step) => step.startsWith("by "));
     expect(dated).toContainEqual(expect.stringMatching(/raise the etcd quota/));
     expect(dated.filter((step) => !healthCheckTexts.some((text) => text.startsWith(step)))).toEqual([]);
@@ -152,7 +149,7 @@ describe("the Health check page", () => {
       await expect.poll(() => page.locator(".review").count()).toBe(5);
       expect(await findAxeViolations(page)).toEqual([]);
       expect(await page.locator("#sample").textContent()).toContain("synthetic");
-      expect(await page.locator(".scenario").isVisible()).toBe(false);
+      expect(await page.locator(".rail").isVisible()).toBe(false);
       await page.getByRole("button", {name: "Close sample"}).click();
       await expect.poll(() => readHeadline(page)).not.toMatch(/^Example: /);
       expect(await state()).toBe(before);

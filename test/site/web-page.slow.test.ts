@@ -11,10 +11,12 @@ import {tempDirForTest} from "../support/temporary.js";
 import {
   chooseFromFileMenu,
   desktopViewport,
+  dragSlider,
   enter,
   exportBom,
   openBrowser,
   openDrawer,
+  readClusters,
   readHeadline,
   visit
 } from "./browser.js";
@@ -24,6 +26,8 @@ import {waitUntilStable} from "./rendering.js";
 const name = '</title><img src=x> $& "Bänk"';
 const bank = `?name=${encodeURIComponent(name)}&clusters=420&machines=7500&growthPercent=25&regions=London:0.6,Dublin:0.4&survive=region&basis=demand&etcdNodes=own&objectRetentionDays=396&centraliseMetrics=true&hosts=new&currency=GBP:0.79&sizedFor=first-order`;
 const DAY_MS = 86_400_000;
+
+const toSpaces = (text: string): string => text.replaceAll("\u00a0", " ");
 
 async function save(page: Page): Promise<string> {
   const path = join(tempDirForTest(), "plan.html");
@@ -53,8 +57,8 @@ async function openLater(path: string, javaScriptEnabled = true): Promise<{page:
 }
 
 async function readFigures(page: Page): Promise<string[]> {
-  const texts = await page.locator("h1, .key-figures div, .bom .figure").allTextContents();
-  return texts.map((text) => text.replaceAll("\u00a0", " "));
+  const texts = await page.locator("h1, .key-figures div, .tier-table td.numeric").allTextContents();
+  return texts.map(toSpaces);
 }
 
 async function readResults(page: Page) {
@@ -73,12 +77,19 @@ describe("a saved web page", () => {
     const sent = await readResults(site);
     expect(sent.orders.join()).toMatch(/20\d\d/);
     expect(requests.filter(({url}) => url.includes("web-page"))).toEqual([]);
-    expect(await site.locator(".site .downloads button").first().textContent()).toBe("Save as web page");
+    expect(await site.locator(".site .tools .menu button").first().textContent()).toBe("Save as web page");
     const path = await save(site);
     expect(statSync(path).size).toBeLessThan(2_000_000);
 
     const {page: preview} = await openLater(path, false);
-    expect(await readFigures(preview)).toEqual(sent.figures);
+    // The summary has the heading and the numbers of the first screen, among others.
+    const summary = (await preview.locator("#summary :is(h1, .key-figures b, .figure)").allTextContents()).map(
+      toSpaces
+    );
+    const shown = await site
+      .locator("h1, .key-figures b, .tier-table :is(.cost, .size + .numeric) .number")
+      .allTextContents();
+    expect(summary).toEqual(expect.arrayContaining(shown.map(toSpaces)));
     expect(await preview.locator("#summary").textContent()).toContain(name);
     expect(await preview.locator("footer").textContent()).toMatch(/Apache License.*@observablehq\/framework.*htl /s);
     expect(await preview.locator("footer a", {hasText: "CC BY 4.0"}).getAttribute("href")).toBe(
@@ -90,13 +101,8 @@ describe("a saved web page", () => {
     const today = new Date(TODAY).toLocaleDateString("en-US", {dateStyle: "long", timeZone: "UTC"});
     expect(await page.locator(".saved-plan").textContent()).toBe(`${name} as of ${today}`);
 
-    const slider = page.getByRole("slider").first();
-    const {x = 0, y = 0, width = 0} = (await slider.boundingBox()) ?? {};
-    await slider.hover();
-    await page.mouse.down();
-    await page.mouse.move(x + 0.8 * width, y, {steps: 4});
-    await page.mouse.up();
-    await enter(site, "Workload clusters", await slider.inputValue());
+    await dragSlider(page.getByRole("slider").first(), 0.6);
+    await enter(site, "Workload clusters", String(await readClusters(page)));
     const dragged = await readResults(page);
     expect(dragged.csv).not.toBe(sent.csv);
     expect(dragged).toEqual(await readResults(site));

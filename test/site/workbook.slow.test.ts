@@ -5,13 +5,13 @@ import {pathToFileURL} from "node:url";
 import type {Page} from "playwright-core";
 import {describe, expect, inject, test} from "vitest";
 import {tempDirForTest} from "../support/temporary.js";
-import {chooseFromFileMenu, enter, goTo, readText, settingsInAddress, visit} from "./browser.js";
+import {chooseFromFileMenu, enter, goTo, readChanges, readText, settingsInAddress, visit} from "./browser.js";
 import {open, reload} from "./page-load.js";
 import {revealSection, waitForCurrentResults} from "./rendering.js";
 
 const expectClusters = (page: Page, count: string) =>
   expect.poll(() => page.getByRole("textbox", {name: "Workload clusters", exact: true}).inputValue()).toBe(count);
-const click = (page: Page, name: string) => page.locator(".baseline-strip").getByRole("button", {name}).click();
+const click = (page: Page, name: string) => page.locator(".rail").getByRole("button", {name}).click();
 const readOptions = (page: Page) => page.locator("#options .option-table thead b").allTextContents();
 
 describe("a tab", () => {
@@ -30,7 +30,7 @@ describe("a tab", () => {
 
     await click(page, "Undo");
     await click(page, "Undo");
-    expect(await readText(page, ".what-if")).toContain("+10 clusters");
+    expect(await readChanges(page)).toContain("+10 clusters");
     await reload(page);
     for (const _ of [1, 2]) await chooseFromFileMenu(page, "Redo");
     await expectClusters(page, "40");
@@ -143,19 +143,19 @@ test("rows checked under Servers or cloud follow the plan into the memo, the fil
     }
 
     await other.goto(pathToFileURL(path).href);
-    await other.locator(".bar").waitFor();
+    await other.locator(".rail").waitFor();
     await expectTable(other);
   }
   expect(problems).toEqual([]);
 }, 480_000);
 
-test("a What-if line that is cut off opens the full list", async () => {
+test("a what-if counts its changes, and opens their list", async () => {
   const baseline = encodeURIComponent("clusters=20&basis=demand&v=17");
   const {page} = await visit(
     `?clusters=40&provider=aws&commitment=3yr&etcdNodes=own&platform=flux&centraliseMetrics=true&growthPercent=50&p.baseline=${baseline}`
   );
-  await click(page, "All changes");
-  expect(await page.getByRole("dialog", {name: "Changes from the baseline"}).getByRole("listitem").count()).toBe(8);
+  expect(await readText(page, ".what-if")).toBe("What if: 8 changes");
+  expect(await readChanges(page)).toHaveLength(8);
 });
 
 test("a single value under Model uncertainty changes the plan, and its row stays", async () => {
