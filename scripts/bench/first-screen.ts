@@ -4,7 +4,11 @@
 export function watchFirstScreen(): void {
   new MutationObserver((changes) => {
     const isInView = changes.some(({target}) => {
-      const box = (target instanceof Element ? target : target.parentElement)?.getBoundingClientRect();
+      const element = target instanceof Element ? target : target.parentElement;
+      // The sliders' bars are calculated once the page is complete.
+      if (element?.closest(".slider")) return false;
+
+      const box = element?.getBoundingClientRect();
       return box !== undefined && box.height > 0 && box.top < innerHeight;
     });
     if (isInView) Object.assign(window, {firstScreenTime: performance.timeOrigin + performance.now()});
