@@ -20,6 +20,8 @@ const INSURER = "?clusters=64&machines=600&centraliseMetrics=true&currency=EUR:0
 const toNumber = (text: string | null) => Number(text?.match(/\d[\d,]*/)?.[0].replaceAll(",", ""));
 const readFigure = async (page: Page, name: string) =>
   toNumber(await page.locator(`.key-figures > :has(dt:text("${name}")) b`).textContent());
+const readRates = (page: Page) =>
+  page.locator('.key-figures > :has(dt:text("Monthly")) small [title]').getAttribute("title");
 const listRows = (page: Page) => page.locator(".fact").evaluateAll((all) => all.map(({dataset}) => dataset.fact));
 const findRow = (page: Page, id: string) => page.locator(`.fact[data-fact=${id}]`);
 
@@ -32,7 +34,7 @@ async function open(path: string, options?: Parameters<typeof visit>[1]) {
 test("a corrected exchange rate keeps the entered rates, in the baseline too", async () => {
   const {page, problems} = await open(INSURER);
   await enter(page, "Monthly chargeback per vCPU (EUR)", "18");
-  await expect.poll(() => readText(page, ".key-figures"), slow).toContain("€18 per vCPU");
+  await expect.poll(() => readRates(page), slow).toContain("€18 per vCPU");
   await waitUntilStable(page);
   const tco = await readFigure(page, "TCO");
 
@@ -84,7 +86,8 @@ describe("This plan assumes", () => {
     const memoryGiB = toNumber(figures.match(/[\d,]+ GiB RAM/)?.[0] ?? "");
     const monthly = 18 * (await readFigure(page, "Compute")) + 4 * memoryGiB;
     expect(await readFigure(page, "Monthly (OpEx)")).toBe(monthly);
-    expect(figures).toMatch(/€18 per vCPU and €4 per GiB.*storage rates/s);
+    expect(await readRates(page)).toContain("€18 per vCPU and €4 per GiB");
+    expect(figures).toContain("storage rates");
     expect(await findRow(page, "chargeback").getByRole("textbox").count()).toBe(4);
   });
 
@@ -167,7 +170,7 @@ describe("the first minute", () => {
     await page.keyboard.type("20");
     await enter(page, "Monthly chargeback per GiB of RAM (USD)", "5");
     await page.getByRole("button", {name: "Show my plan"}).click();
-    await expect.poll(() => readText(page, ".key-figures"), slow).toContain("$20 per vCPU and $5 per GiB");
+    await expect.poll(() => readRates(page), slow).toContain("$20 per vCPU and $5 per GiB");
   });
 
   test("a count within the tier is a what-if, even after a pause, and can become the baseline", async () => {

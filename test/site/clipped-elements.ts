@@ -9,7 +9,9 @@ export function findClippedElements(page: Page): Promise<string[]> {
       element !== null &&
       (["auto", "scroll"].includes(getComputedStyle(element).overflowX) || scrolls(element.parentElement));
     return [...document.querySelectorAll<HTMLElement>("#observablehq-main *, header *, footer *")]
-      .filter((element) => element.offsetParent && !element.closest(".visually-hidden, .skip"))
+      .filter(
+        (element) => element.offsetParent && element.checkVisibility() && !element.closest(".visually-hidden, .skip")
+      )
       .filter((element) => element.getBoundingClientRect().right > innerWidth + 1 && !scrolls(element))
       .map((element) => `${element.tagName} ${element.className} ${element.textContent?.slice(0, 30)}`);
   });

@@ -88,8 +88,10 @@ function readFigures(page: Page, isSettled = false): Promise<string[]> {
 
       const texts = [...element.childNodes].flatMap((node) => (node instanceof Text ? node.data : []));
       const text = element instanceof HTMLInputElement ? element.value : texts.join("");
+      // After a release, the lead shortens its sentence around this figure.
+      const figure = /growth to [\d,]+ clusters/.exec(text)?.[0] ?? text;
       const isShown = () => element.checkVisibility() && element.getBoundingClientRect().top < innerHeight;
-      if (/\d/.test(text) && (includesAll || isShown())) figures.push(`${path}: ${text}`);
+      if (/\d/.test(text) && (includesAll || isShown())) figures.push(`${path}: ${figure}`);
       // The map and the sliders' captions describe other fleets, and change after a drag.
       for (const child of element.querySelectorAll(":scope > :not(.visually-hidden, .scale-map svg, .slider-note)"))
         read(child, `${path} ${child.id || child.getAttribute("data-label") || child.localName}`);

@@ -35,14 +35,14 @@ export function findClippedCells(page: Page): Promise<string[]> {
   );
 }
 
-/** Returns the texts that have a placeholder, a bracket or an alternative of a message template. Code is exempt. */
+/** Returns the texts that have a placeholder, a bracket or an alternative of a message template. Code is exempt, and so are the corrections, which quote code. */
 export function findTemplateSyntax(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const found: string[] = [];
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     while (walker.nextNode()) {
       const {data, parentElement} = walker.currentNode as Text;
-      const isCode = parentElement?.closest("code, pre, textarea, script, style, .formula");
+      const isCode = parentElement?.closest("code, pre, textarea, script, style, .formula, #corrections");
       if (!isCode && /[{}[\]]|\S\||\|\S/.test(data)) found.push(data.trim().slice(0, 200));
     }
     return found;

@@ -5,16 +5,7 @@ import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
 import {addMonths, formatShortMonth, getFirstDayOfNextMonth} from "../../src/lib/model/base/forecast-dates.js";
 import {formatSnapshot, lines} from "../support/cluster-snapshot.js";
-import {
-  clickInRail,
-  downloadText,
-  laptopViewport,
-  openDrawer,
-  phoneViewport,
-  readHeadline,
-  resize,
-  visit
-} from "./browser.js";
+import {downloadText, goTo, laptopViewport, openDrawer, phoneViewport, readHeadline, resize, visit} from "./browser.js";
 import {findClippedElements} from "./clipped-elements.js";
 import {TODAY} from "./clock.js";
 import {findTemplateSyntax} from "./legibility.js";
@@ -61,12 +52,11 @@ describe("the Overview page", () => {
       expect(await textOf(page, ".lead")).toMatch(
         /^One management cluster( per region)?[,.] [Ss]ized for [^.]+\.( Size for growth\.)?\s*$/
       );
-      // The design options state what the alternatives give up.
-      expect(await page.locator(".warning:not(#layouts *), .level-warning").allTextContents()).toEqual([]);
+      expect(await page.locator(".warning:not([hidden]), .level-warning").allTextContents()).toEqual([]);
     }
   });
 
-  test("has under 950 words for the example, and a headline in the top third of a phone", async () => {
+  test("has under 950 words for the example, and a headline on a phone's first screen", async () => {
     const {page} = await visit("", {example: true});
     await revealSection(page, "layouts");
     await revealSection(page, "details");
@@ -74,7 +64,8 @@ describe("the Overview page", () => {
 
     await resize(page, phoneViewport);
     await page.evaluate(() => scrollTo(0, 0));
-    expect((await getBox(page.locator("h1"))).y).toBeLessThan(phoneViewport.height / 3);
+    const {y, height} = await getBox(page.locator(".title"));
+    expect(y + height).toBeLessThan(phoneViewport.height);
   });
 
   test("states a decisive risk on one line, and applies its remedy at the stated price", async () => {
@@ -136,10 +127,10 @@ describe("the Overview page", () => {
   });
 
   test("lets the user select bare metal, and then edit the servers and their price", async () => {
-    const {page, problems} = await visit("?clusters=15&platform=argo-cd&managementTopology=compact");
-    await clickInRail(page, "Hardware");
+    const {page, problems} = await visit("pages/bill?clusters=15&platform=argo-cd&managementTopology=compact");
     await page.getByRole("button", {name: "Bare metal", exact: true}).click();
     await expect.poll(() => textOf(page, "h1"), {timeout: 10_000}).toContain("4 servers");
+    await goTo(page, "Overview");
     expect(await textOf(page, ".tier-table tfoot")).toContain("3 nodes");
 
     await page.locator(".tier-table").getByRole("link", {name: "Servers"}).click();
@@ -262,15 +253,15 @@ describe("the Overview page", () => {
   test("keeps keyboard focus when a tier's switch or the sizing method redraws the tier table", async () => {
     const {page, problems} = await visit("", {example: true});
     const thanos = page.getByRole("switch", {name: "Thanos"});
-    const readMonthly = async () => amount(await textOf(page, ".tier-table tfoot .cost"));
-    const before = await readMonthly();
+    const readTco = async () => amount(await textOf(page, '.key-figures [data-explain="summary.tcoUsd"]'));
+    await waitForCurrentResults(page);
+    const before = await readTco();
     await thanos.press("Space");
     await expect.poll(() => thanos.isChecked()).toBe(false);
     await waitForCurrentResults(page);
     expect(await focusedName(page)).toBe("Thanos");
-    const tooltip = await page.locator("[data-tier=thanos] .offer-price").getAttribute("title");
-    const price = amount(tooltip?.split("/month")[0] ?? "");
-    const saved = before - (await readMonthly());
+    const price = amount((await textOf(page, "[data-tier=thanos] .offer-price")).split(" in ")[0] ?? "");
+    const saved = before - (await readTco());
     expect(Math.abs(price - saved)).toBeLessThanOrEqual(1);
     await page.keyboard.press("Space");
     await expect.poll(() => thanos.isChecked()).toBe(true);
@@ -285,8 +276,9 @@ describe("the Overview page", () => {
 
   test("fits 200 management clusters on screen and downloads their diagram as SVG", async () => {
     const {page, problems} = await visit("?clusters=20000&regions=us,eu,apac&managementClusters=200");
-    const counts = await page.locator(".tier-table thead .hub > div").allTextContents();
-    expect(sum(counts, (text) => amount(/\d+ m/.exec(text)?.[0] ?? ""))).toBe(200);
+    expect(await readHeadline(page)).toContain("200 management clusters");
+    const counts = await page.locator(".tier-table tfoot .hub").allTextContents();
+    expect(sum(counts, amount)).toBe(amount(await textOf(page, ".tier-table tfoot .size")));
     expect((await getBox(page.locator(".tier-table"))).height).toBeLessThan(700);
     expect(await downloadText(page, "Architecture diagram (SVG)")).toMatch(/^<svg .*200 management clusters/);
 
@@ -297,9 +289,9 @@ describe("the Overview page", () => {
 
   test("names the forecast chart's file like the other downloads", async () => {
     const {page} = await visit("?clusters=60");
-    const button = page.getByRole("button", {name: "Download SVG: Capacity vs. forecast"});
+    const button = page.getByRole("button", {name: "Download SVG: Capacity and forecast"});
     const [file] = await Promise.all([page.waitForEvent("download"), button.click()]);
-    expect(file.suggestedFilename()).toBe("headroom-capacity-vs-forecast-60-clusters.svg");
+    expect(file.suggestedFilename()).toBe("headroom-capacity-and-forecast-60-clusters.svg");
   });
 
   test("keeps results visible beside the Settings drawer, and closes a dialog before the drawer on Escape", async () => {

@@ -6,6 +6,7 @@ import {
   expandSections,
   explainsNumber,
   laptopViewport,
+  openAll,
   paths,
   phoneViewport,
   projectorViewport,
@@ -102,9 +103,17 @@ describe("every page", () => {
       expect.soft(await page.locator("h1").isVisible(), "the answer is on paper").toBe(true);
       await page.emulateMedia({media: null});
 
+      await resize(page, phoneViewport);
+      await openAll(page, "#observablehq-main .menu");
+      expect.soft(await findClippedElements(page), "open menus on a phone").toEqual([]);
+      await page.locator(".menu[open]").evaluateAll((menus) => {
+        for (const menu of menus) menu.removeAttribute("open");
+      });
+
       for (const viewport of viewports) {
         const at = `at ${viewport.width} px`;
         await resize(page, viewport);
+        await page.evaluate(() => scrollTo(0, 0)); // Text would pass under the header.
         await waitForPaint(page); // A chart is drawn again in the frame after its container changes.
         expect.soft(await page.evaluate(() => document.documentElement.scrollWidth), at).toBe(viewport.width);
         expect.soft(await findClippedElements(page), `beyond the window ${at}`).toEqual([]);

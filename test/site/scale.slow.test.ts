@@ -24,7 +24,7 @@ describe("the Scale map page", () => {
   test("moves the fleet marker with a slider and selects a fleet by click or keyboard", async () => {
     const {page, problems} = await visit("pages/scale", {example: true});
     await waitUntilStable(page);
-    expect(await readHeadline(page)).toMatch(/XL tier and needs no additional management clusters through \w+ \d{4}/);
+    expect(await readHeadline(page)).toMatch(/^No new management cluster through \w+ \d{4} 1,800 clusters need 3 /);
 
     // The slider is held down, so nothing has settled yet.
     const dot = getMap(page).locator(".fleet-dot");
@@ -158,7 +158,7 @@ describe("the Scale map page", () => {
     await page.keyboard.press("Escape");
 
     await page.getByRole("button", {name: "Open the calculated Large plan"}).click();
-    await expect.poll(() => page.locator(".scale-tiers th.selected b").textContent()).toBe("Large");
+    await expect.poll(() => page.locator(".scale-tiers th.current b").textContent()).toBe("Large");
     await waitForPaint(page);
     expect(inTable).toEqual(expect.arrayContaining(await readoutFigures(page)));
     expect(problems).toEqual([]);
