@@ -1,4 +1,4 @@
-// Checks that nothing that runs moves: plans from releases 0.10.0 and 0.11.0, and new ones after the anchors or places change.
+// Checks that nothing that runs moves: plans from releases 0.10.0 and later, and new ones after the anchors or places change.
 
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
@@ -22,12 +22,13 @@ import {
   type ScenarioWithAlternatives
 } from "../../src/lib/inputs/scenario/link.js";
 import {listRegionsAcrossEnvironments} from "../../src/lib/model/placement/placement.js";
-import {plan} from "../../src/lib/model/plan/plan.js";
+import {type Plan, plan} from "../../src/lib/model/plan/plan.js";
 import {prepareScenario} from "../../src/lib/model/plan/prepare.js";
 import {getCatalog} from "../sizing-properties/fleets.js";
 import {commandLine} from "../support/cli-files.js";
 import {catalog} from "../support/library.js";
 import {inCities, locate} from "../support/places.js";
+import {readLines, readRecords} from "../support/released.js";
 import {openParsed, SAVED_ON, withRecord} from "../support/saved-plans.js";
 
 /** A region's name, management clusters, hub and workload clusters. */
@@ -47,11 +48,7 @@ interface Saved {
 
 const TODAY = "2027-01-04";
 const files = {read: (file: string) => readFileSync(`test/fixtures/${file}`, "utf8"), today: TODAY};
-const readPlans = (release: string): Saved[] =>
-  readFileSync(`test/released/saved-${release}.jsonl`, "utf8")
-    .trim()
-    .split("\n")
-    .map((line) => JSON.parse(line));
+const readPlans = (release: string): Saved[] => readRecords(`saved-${release}`);
 const plans = readPlans("0.10.0");
 
 /** Flags alone describe a new plan. These ones restore the placement and the limit on Machines of release 0.10.0. */
@@ -121,7 +118,9 @@ describe("a plan from release 0.10.0", () => {
   });
 });
 
-describe.each(readPlans("0.11.0"))("a plan from release 0.11.0: $flags", (saved) => {
+const laterPlans = ["0.11.0", "0.12.0"].flatMap((release) => readPlans(release).map((saved) => ({release, ...saved})));
+
+describe.each(laterPlans)("a plan from release $release: $flags", (saved) => {
   test("keeps its hubs and assignments as a link, a file or a plan's scenario", () => {
     const stored = [parseScenarioQuery(saved.link, catalog), parse(saved.file), parse(saved.scenario ?? {})];
     for (const parsed of stored) expect(listRegions(parsed)).toEqual(saved.regions);
@@ -132,6 +131,28 @@ describe.each(readPlans("0.11.0"))("a plan from release 0.11.0: $flags", (saved)
     for (const today of [TODAY, "2028-01-04"])
       expect(listRegions(parse(saved.approved ?? {}), today)).toEqual(saved.approvedRegions);
   });
+});
+
+describe("plan JSON from release 0.12.0", () => {
+  test.each(readLines("plans-0.12.0").map((text, index) => ({text, index})))(
+    "opens with its management clusters and its hardware: file $index",
+    async ({text}) => {
+      const {management, summary}: {management: Plan["management"]; summary: Record<string, number>} = JSON.parse(text);
+      const {managementClusters, nodes, vcpu, memoryGiB, servers} = summary;
+      expect(listRegions(parseScenarioFile(text, catalog)).map(([name, count]) => [name, count])).toEqual(
+        listRegionsAcrossEnvironments(management).map((region) => [region.name, region.managementClusters])
+      );
+
+      for (const flag of ["--scenario", "--approved"]) {
+        const {output} = await commandLine(
+          `plan ${flag} plan.json --format json`,
+          {"plan.json": text},
+          {today: "2027-01-05"}
+        );
+        expect(JSON.parse(output).summary, flag).toMatchObject({managementClusters, nodes, vcpu, memoryGiB, servers});
+      }
+    }
+  );
 });
 
 describe("a plan from this release", () => {

@@ -38,7 +38,7 @@ interface RecordedBrowser {
 
 // In each recording, the user imported a price book, completed every checklist step for 350 clusters, saved 700 clusters
 // for comparison, and shared a memo for 175 clusters.
-const releases = ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.11.0"];
+const releases = ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.11.0", "0.12.0"];
 describe.each(releases)("a browser that used release %s", (release) => {
   const {link, storage}: RecordedBrowser = JSON.parse(readFileSync(`test/released/site/${release}.json`, "utf8"));
   // A long link is compressed into the fragment.

@@ -39,8 +39,9 @@ describe("pages added to a fresh clone", () => {
 
   afterAll(() => rmSync(clone, {recursive: true}));
 
-  test("the manual's example plots the library's costs at the fleet's machines per cluster", async () => {
-    const {page, problems} = await open("pages/team.html?clusters=400&machines=20000");
+  // The second page is the manual's example as release 0.12.0 printed it.
+  test.each(["team", "release-0.12.0"])("%s plots the library's costs at the fleet's cluster size", async (name) => {
+    const {page, problems} = await open(`pages/${name}.html?clusters=400&machines=20000`);
     const path = await page.locator("main svg [aria-label=line] path").getAttribute("d");
     const heights = Array.from(path?.matchAll(/,([\d.]+)/g) ?? [], ([, y]) => Number(y));
     const costs = sweep({clusters: [100, 200, 400, 800]}, {machinesPerCluster: 50}).map((row) => row.monthlyUsd);

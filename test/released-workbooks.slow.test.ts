@@ -1,0 +1,80 @@
+// Opens the workbooks that release 0.12.0 saved as links, files, a web page and a team's site.
+
+import {readFileSync} from "node:fs";
+import {describe, expect, test} from "vitest";
+import {orderDecisionMemoScenarios} from "../src/lib/analyses/compare/options.js";
+import {parseComparison, parseMemo} from "../src/lib/analyses/compare/workbook.js";
+import {moveToPlace} from "../src/lib/analyses/designs/candidates/providers.js";
+import {formatUsdInCurrency, getDisplayCurrency} from "../src/lib/common/text/currency.js";
+import {priceBookIds} from "../src/lib/inputs/catalog/price-books.js";
+import {parseAddress} from "../src/lib/inputs/scenario/address.js";
+import {parseScenarioFile} from "../src/lib/inputs/scenario/file.js";
+import {extractPageSpecificQueryParams, parseScenarioQuery} from "../src/lib/inputs/scenario/link.js";
+import {plan, type ScenarioInput} from "../src/library.js";
+import {catalog, priceBook} from "./support/library.js";
+import {readRecords} from "./support/released.js";
+
+/** A workbook with options, and the columns that the decision memo showed for it. */
+interface RecordedWorkbook {
+  readonly title: string;
+  readonly columns: readonly {readonly name: string; readonly tco: string; readonly isSelected?: true}[];
+  readonly link: string;
+  readonly file: object;
+}
+
+const today = "2027-01-05";
+const workbooks = readRecords<RecordedWorkbook>("options-0.12.0");
+const books = await Promise.all(priceBookIds.map(priceBook));
+
+/** Returns the TCO of each column, and which one is selected. */
+function listColumns(current: ScenarioInput, comparison: string): object[] {
+  const {baseline = current, options, problems} = parseComparison(comparison, catalog);
+  expect(problems).toEqual([]);
+
+  const alternatives = options.map(({input, place}) =>
+    place ? (moveToPlace(current, place, input, books, catalog) ?? input) : input
+  );
+  const {inputs, selected} = orderDecisionMemoScenarios({baseline, alternatives, current}, catalog, today);
+  return inputs.map((input, index) => ({
+    tco: formatUsdInCurrency(plan(input, {today}).summary.tcoUsd ?? 0, getDisplayCurrency(input)),
+    ...(index === selected && {isSelected: true})
+  }));
+}
+
+const omitNames = ({columns}: RecordedWorkbook): object[] => columns.map(({name: _, ...column}) => column);
+
+describe.each(workbooks)("a workbook with $title", (workbook) => {
+  test("opens from its link with the TCO of each column", () => {
+    const {query = ""} = parseAddress(new URL(workbook.link, "https://example.com"));
+    const {input, problems} = parseScenarioQuery(query, catalog);
+    expect(problems).toEqual([]);
+    expect(listColumns(input, extractPageSpecificQueryParams(query))).toEqual(omitNames(workbook));
+  });
+
+  test("opens from its file with the TCO of each column", () => {
+    const {input, comparison = ""} = parseScenarioFile(JSON.stringify(workbook.file), catalog);
+    expect(listColumns(input, comparison)).toEqual(omitNames(workbook));
+  });
+});
+
+test("a file keeps the memo's text", () => {
+  const {comparison = ""} = parseScenarioFile(JSON.stringify(workbooks.at(-1)?.file), catalog);
+  expect(parseMemo(comparison)).toEqual({decision: "Approve the first order.", rationale: "Warsaw can wait a year."});
+});
+
+// Both files omit what is the same for every plan, such as the scripts.
+describe("a page", () => {
+  const read = (name: string) => readFileSync(`test/released/pages/${name}-0.12.0.html`, "utf8");
+
+  test("that was saved as a web page opens with its options", () => {
+    const {input, comparison = ""} = parseScenarioFile(read("web-page"), catalog);
+    expect(listColumns(input, comparison)).toEqual(omitNames(workbooks.at(-1) as RecordedWorkbook));
+    expect(parseComparison(comparison, catalog).options[0]?.name).toBe("Two sites");
+  });
+
+  test("of a team's site opens with its plan and its price book", () => {
+    const {input, book} = parseScenarioFile(read("team-site"), catalog);
+    expect(input).toMatchObject({name: "Bank", clusters: 420, hosts: "new", ownBook: book?.name});
+    expect(book?.text).toContain("28000,31000,45000");
+  });
+});
