@@ -2,14 +2,16 @@
 
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
-import {orderDecisionMemoScenarios} from "../src/lib/analyses/compare/options.js";
+import {migrateCopies, resolveCopy} from "../src/lib/analyses/compare/sheet/migrate.js";
+import {applyOption} from "../src/lib/analyses/compare/sheet/sheet.js";
+import {formatSheet, parseSheet} from "../src/lib/analyses/compare/sheet/stored.js";
 import {parseComparison, parseMemo} from "../src/lib/analyses/compare/workbook.js";
-import {moveToPlace} from "../src/lib/analyses/designs/candidates/providers.js";
 import {formatUsdInCurrency, getDisplayCurrency} from "../src/lib/common/text/currency.js";
 import {priceBookIds} from "../src/lib/inputs/catalog/price-books.js";
 import {parseAddress} from "../src/lib/inputs/scenario/address.js";
 import {parseScenarioFile} from "../src/lib/inputs/scenario/file.js";
 import {extractPageSpecificQueryParams, parseScenarioQuery} from "../src/lib/inputs/scenario/link.js";
+import {omitResult} from "../src/lib/inputs/scenario/saved-result.js";
 import {plan, type ScenarioInput} from "../src/library.js";
 import {catalog, priceBook} from "./support/library.js";
 import {readRecords} from "./support/released.js";
@@ -26,22 +28,30 @@ const today = "2027-01-05";
 const workbooks = readRecords<RecordedWorkbook>("options-0.12.0");
 const books = await Promise.all(priceBookIds.map(priceBook));
 
-/** Returns the TCO of each column, and which one is selected. */
-function listColumns(current: ScenarioInput, comparison: string): object[] {
-  const {baseline = current, options, problems} = parseComparison(comparison, catalog);
+const context = {catalog, today, books};
+
+/** Returns the TCO of each column, and which one is selected, after the sheet has been saved and opened again. */
+function listColumns(current: ScenarioInput, comparison: string): string[] {
+  const {baseline = current, copies, problems} = parseComparison(comparison, catalog);
   expect(problems).toEqual([]);
 
-  const alternatives = options.map(({input, place}) =>
-    place ? (moveToPlace(current, place, input, books, catalog) ?? input) : input
-  );
-  const {inputs, selected} = orderDecisionMemoScenarios({baseline, alternatives, current}, catalog, today);
-  return inputs.map((input, index) => ({
-    tco: formatUsdInCurrency(plan(input, {today}).summary.tcoUsd ?? 0, getDisplayCurrency(input)),
-    ...(index === selected && {isSelected: true})
-  }));
+  const resolved = copies.map((copy) => ({input: resolveCopy(copy, current, context), name: copy.name}));
+  const migrated = migrateCopies(omitResult(current), baseline, resolved, context);
+  const {sheet = migrated, problems: reopened} = parseSheet(formatSheet(migrated), omitResult(current), context);
+  expect(reopened).toEqual([]);
+
+  const columns = sheet.options.map((option) => {
+    const {input} = applyOption(sheet, option);
+    const tco = formatUsdInCurrency(plan(input, {today}).summary.tcoUsd ?? 0, getDisplayCurrency(input));
+    return describeColumn(tco, option.id === sheet.selected);
+  });
+  return columns.sort();
 }
 
-const omitNames = ({columns}: RecordedWorkbook): object[] => columns.map(({name: _, ...column}) => column);
+const describeColumn = (tco: string, isSelected?: boolean): string => (isSelected ? `${tco}, selected` : tco);
+
+const omitNames = ({columns}: RecordedWorkbook): string[] =>
+  columns.map(({tco, isSelected}) => describeColumn(tco, isSelected)).sort();
 
 describe.each(workbooks)("a workbook with $title", (workbook) => {
   test("opens from its link with the TCO of each column", () => {
@@ -59,7 +69,11 @@ describe.each(workbooks)("a workbook with $title", (workbook) => {
 
 test("a file keeps the memo's text", () => {
   const {comparison = ""} = parseScenarioFile(JSON.stringify(workbooks.at(-1)?.file), catalog);
-  expect(parseMemo(comparison)).toEqual({decision: "Approve the first order.", rationale: "Warsaw can wait a year."});
+  expect(parseMemo(comparison)).toEqual({
+    decision: "Approve the first order.",
+    decisionFor: "",
+    rationale: "Warsaw can wait a year."
+  });
 });
 
 // Both files omit what is the same for every plan, such as the scripts.
@@ -69,7 +83,7 @@ describe("a page", () => {
   test("that was saved as a web page opens with its options", () => {
     const {input, comparison = ""} = parseScenarioFile(read("web-page"), catalog);
     expect(listColumns(input, comparison)).toEqual(omitNames(workbooks.at(-1) as RecordedWorkbook));
-    expect(parseComparison(comparison, catalog).options[0]?.name).toBe("Two sites");
+    expect(parseComparison(comparison, catalog).copies[0]?.name).toBe("Two sites");
   });
 
   test("of a team's site opens with its plan and its price book", () => {

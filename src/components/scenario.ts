@@ -69,7 +69,7 @@ export function createScenarioInput<Value = ScenarioInput>(
     parseMemo(readQuery())
   );
   resumeTabHistory(store);
-  followOptions(store);
+  followOptions(store, fetchPriceBook);
   const drawer = createSettingsDrawer(store);
   const linkProblems = el("div", {class: "link-message", role: "alert"});
   const savedChanges = el("div", {class: "saved-message", role: "status"});

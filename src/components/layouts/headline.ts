@@ -3,6 +3,7 @@
 import {describePlacement} from "../../lib/analyses/designs/headline.js";
 import type {CostNotes} from "../../lib/analyses/queries/designs.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
+import {splitSentences} from "../../lib/common/text/format.js";
 import {describeInfeasibility} from "../../lib/notices/headline.js";
 import {judgeSelection} from "../../lib/outputs/sheet/verdict.js";
 import {dimElementWhenStale, el} from "../dom.js";
@@ -57,7 +58,10 @@ export function renderLayoutNotes(
     "footnote",
     renderSizedFor(live),
     options &&
-      dimElementWhenStale(el("span", "", `Management plane for ${options.value.scope} `), options.input === live.input),
+      dimElementWhenStale(
+        el("span", "", `Management plane for ${splitSentences(options.value.scope)[0]} `),
+        options.input === live.input
+      ),
     dimElementWhenStale(el("span", "cost-cause", [cause, wan].filter(Boolean).join(" ")), notes?.input === live.input)
   );
 }

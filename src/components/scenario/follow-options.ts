@@ -3,11 +3,11 @@
 import {listChangedCells} from "../../lib/analyses/compare/sheet/cells.js";
 import {confineEdits, listSharedEdits} from "../../lib/analyses/compare/sheet/edit.js";
 import {applyOption, getSelected, type Sheet} from "../../lib/analyses/compare/sheet/sheet.js";
+import type {PriceBook, PriceBookId} from "../../lib/inputs/catalog/price-books.js";
 import {resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
-import {fetchPriceBook} from "../state/prices.js";
 import type {ScenarioStore} from "../state/store.js";
 
-export function followOptions(store: ScenarioStore): void {
+export function followOptions(store: ScenarioStore, fetchPriceBook: (id: PriceBookId) => Promise<PriceBook>): void {
   const loadBooks = () => {
     const {sheet} = store;
     const ids = new Set(sheet?.options.map((option) => resolvePriceBookId(applyOption(sheet, option).input)));

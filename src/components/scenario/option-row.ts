@@ -1,23 +1,12 @@
 // Builds the rail's row that names the selected option, and opens the list of options.
 
-import {nameOptions} from "../../lib/analyses/compare/sheet/names.js";
-import {applyOption, getSelected, type Sheet} from "../../lib/analyses/compare/sheet/sheet.js";
+import {getSelected, type Sheet} from "../../lib/analyses/compare/sheet/sheet.js";
 import {reportActionFailure} from "../load-failure.js";
 import {waitForFirstPlanRender} from "../state/live-plan.js";
+import {loadOptionNames} from "../state/option-names.js";
 import {getSheet} from "../state/options.js";
 import type {ScenarioStore} from "../state/store.js";
-import {ask} from "../workers/ask.js";
 import {createFactRow} from "./fact-rows.js";
-
-/** Resolves to the name of each option. A newer call on the same channel replaces it. */
-export async function loadOptionNames(store: ScenarioStore, sheet: Sheet, channel: string): Promise<string[]> {
-  const titles = sheet.options.map((option) => {
-    const {input, problem} = applyOption(sheet, option);
-    const plan = option.id === sheet.selected ? store.value : input;
-    return problem ? undefined : ask("layoutTitle", plan, {channel: channel + option.id, isDisposable: true});
-  });
-  return nameOptions(sheet, await Promise.all(titles), store.catalog);
-}
 
 export async function openOptionsDialog(store: ScenarioStore): Promise<void> {
   try {

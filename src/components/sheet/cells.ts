@@ -4,6 +4,7 @@ import {sum} from "d3-array";
 import {findOption, shareFacts} from "../../lib/analyses/compare/sheet/sheet.js";
 import {costParts} from "../../lib/analyses/designs/assessment/tco-parts.js";
 import {type Currency, formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {getRecommendedLabel} from "../../lib/outputs/sheet/columns.js";
 import {type Cell, listColumnLabels} from "../../lib/outputs/sheet/rows.js";
 import {createButton, type ElementChild, el} from "../dom.js";
 import {reportActionFailure} from "../load-failure.js";
@@ -45,7 +46,13 @@ export function renderHeading(column: PageColumn, sheet: PageSheet): ElementChil
   const labels = listColumnLabels(column, sheet);
   return [
     el("b", "", name),
-    el("small", "", isRecommended ? el("span", "met", "Recommended") : el("span", "caption", caption), " ", edit),
+    el(
+      "small",
+      "",
+      isRecommended ? el("span", "met", getRecommendedLabel(sheet)) : el("span", "caption", caption),
+      " ",
+      edit
+    ),
     labels.length > 0 && el("small", ownFacts.length || column.problem ? "warning" : "", labels.join(". "), " ", follow)
   ];
 }

@@ -1,6 +1,6 @@
 // Turns a list of options and suggestions into the columns of the comparison sheet, with figures from a worker.
 
-import {listOtherChoices, nameOptions} from "../../lib/analyses/compare/sheet/names.js";
+import {describePlace, identifyFamily, listOtherChoices, nameOptions} from "../../lib/analyses/compare/sheet/names.js";
 import {
   applyOption,
   findOption,
@@ -97,15 +97,23 @@ export async function loadSheet(
 
   const titles = sheet.options.map((option) => loaded.find((each) => each.option.id === option.id)?.figures);
   const names = nameOptions(sheet, titles, catalog);
+  const hasPlaces = new Set(loaded.map(({option}) => describePlace(sheet, option, catalog))).size > 1;
   const columns = loaded.map(({option, ...column}, index): PageColumn => {
     const {request, input, figures} = column;
     const scenario = completeScenario(input, catalog);
-    const description = figures && (request.place ? describePlace(figures, scenario) : describeLayout(figures));
+    const description = figures && (request.place ? describeTerms(figures, scenario) : describeLayout(figures));
     const isFirst = loaded.findIndex((other) => other.option.id === option.id) === index;
     return {
       ...column,
       name: option.name || request.place || (names[sheet.options.indexOf(option)] ?? ""),
-      caption: [...listOtherChoices(sheet, option, catalog), description].filter(Boolean).join(". "),
+      family: identifyFamily(option),
+      caption: [
+        hasPlaces && !request.place && upperFirst(describePlace(sheet, option, catalog)),
+        ...listOtherChoices(sheet, option, catalog),
+        description
+      ]
+        .filter(Boolean)
+        .join(". "),
       isSelected: option.id === stored.selected && isFirst,
       isRecommended: Boolean(request.isRecommended),
       ownFacts: listOwnFacts(sheet, option),
@@ -131,7 +139,7 @@ function describeLayout({hubs, counts, managementClusters}: ColumnFigures): stri
   return hubs.length > 2 ? `${hubs.length} hubs` : `${hubs.length > 1 ? "Hubs" : "One hub"} in ${formatList(hubs)}`;
 }
 
-function describePlace({cost}: ColumnFigures, scenario: Scenario): string {
+function describeTerms({cost}: ColumnFigures, scenario: Scenario): string {
   if (!cost?.priceRegions.length) return "On premises";
   const terms = `${cloudCommitmentTermLabels[scenario.commitment]} in ${formatList(cost.priceRegions)}`;
   return upperFirst([terms, cost.money.discount].filter(Boolean).join(", "));

@@ -1,6 +1,7 @@
 // Creates the buttons that export the comparison sheet as a CSV file, an Excel sheet and a slide.
 
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
+import {splitSentences} from "../../lib/common/text/format.js";
 import {el} from "../dom.js";
 import {createPlanDownloadButton} from "../download.js";
 import {createDownloadMenu} from "../files.js";
@@ -77,7 +78,7 @@ async function drawSlide(sheet: PageSheet, describe?: DescribeSlide): Promise<st
   const {headline, detail} = own ??
     judgeSelection(sheet) ?? {headline: convertDollarAmountsInText(list.headline, sheet.currency), detail: ""};
   const notes = [
-    `Management plane for ${list.scope}`,
+    `Management plane for ${splitSentences(list.scope)[0]}`,
     caveats.hasDepreciation ? "The TCO includes depreciation of existing hardware." : "",
     ...(own?.notes ?? [/\d/.test(caveats.excludedCosts[0] ?? "") ? "Not included:" : "", ...caveats.excludedCosts])
   ];

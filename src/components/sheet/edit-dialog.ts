@@ -19,6 +19,15 @@ export function createNameBox(placeholder: string, value = ""): HTMLInputElement
   return Object.assign(el("input", attributes), {value});
 }
 
+/** The key must not also press the button that gets the focus once the dialog has closed. */
+export function onEnter(box: HTMLElement, act: () => void): void {
+  box.addEventListener("keydown", (event) => {
+    if (event.key !== "Enter") return;
+    event.preventDefault();
+    act();
+  });
+}
+
 /** @param title the name that the option has now */
 export function showOptionEditor(store: ScenarioStore, id: number, title: string): void {
   const findEdited = () => findOption(getSheet(store), id);
@@ -31,7 +40,7 @@ export function showOptionEditor(store: ScenarioStore, id: number, title: string
     if (findEdited() && name !== findEdited()?.name) store.setSheet(updateOption(getSheet(store), id, {name}));
   }
   box.addEventListener("change", rename);
-  box.addEventListener("keydown", ({key}) => key === "Enter" && dialog.close());
+  onEnter(box, () => dialog.close());
 
   function showChanges(): void {
     const sheet = getSheet(store);

@@ -40,10 +40,12 @@ export async function listLayoutColumns(store: ScenarioStore, channel: string): 
       })
   ]);
 
-  // The label is always advice for the plan on screen.
-  const best = own.rows.find(({isRecommended}) => isRecommended);
+  // Advice to leave the plan on screen comes first. Otherwise, selecting a cloud or a what-if does not move the label.
+  const advised = other && !own.advice?.recommendation ? base : getSelected(sheet);
+  const best = (advised === base ? other || own : own).rows.find(({isRecommended}) => isRecommended);
   const recommended =
-    best && columns.find((column) => (best.isCurrent ? column.isSelected : isSameDesign(column, best)));
+    best &&
+    columns.find((column) => (best.isCurrent ? column.request.optionId === advised.id : isSameDesign(column, best)));
   const options = columns.map(
     ({request, figures}): Entry => ({
       ...request,
@@ -65,7 +67,7 @@ export async function listLayoutColumns(store: ScenarioStore, channel: string): 
   });
   const isCovered = (row: Option) => row.isCurrent || row === best || columns.some((column) => hasLayout(column, row));
   const suggestions = [
-    ...(best && !recommended ? [suggest(best, getSelected(sheet))] : []),
+    ...(best && !recommended ? [suggest(best, advised)] : []),
     ...(other || own).defaults.flatMap((row) => (isCovered(row) ? [] : suggest(row, base)))
   ];
 

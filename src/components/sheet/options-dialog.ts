@@ -11,7 +11,7 @@ import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {hasPrice} from "../../lib/outputs/layouts.js";
 import {createDialog, showDialog} from "../dialog.js";
 import {createButton, type ElementChild, el} from "../dom.js";
-import {loadOptionNames} from "../scenario/option-row.js";
+import {loadOptionNames} from "../state/option-names.js";
 import {
   getPlanBeforeWhatIf,
   getSheet,
@@ -25,7 +25,7 @@ import {openCopy} from "../state/saved-copies.js";
 import type {ScenarioStore} from "../state/store.js";
 import {deleteStoredScenario, listStoredScenarios} from "../state/stored-scenarios.js";
 import {ask} from "../workers/ask.js";
-import {createNameBox, showOptionEditor} from "./edit-dialog.js";
+import {createNameBox, onEnter, showOptionEditor} from "./edit-dialog.js";
 import {loadHostingTable} from "./place-columns.js";
 
 const CHANNEL = "add-option";
@@ -51,7 +51,7 @@ export function showOptionsDialog(store: ScenarioStore): void {
       close();
       storeAddition(store, resolve().sheet, `Added ${title}.`);
     };
-    const price = el("span", "numeric", tco === undefined ? "" : formatUsdInCurrency(tco, currency));
+    const price = el("span", "number", tco === undefined ? "" : formatUsdInCurrency(tco, currency));
     const action = isAdded ? el("small", "", "Added") : tco !== undefined && createRowButton("Add", title, add);
     return renderRow(title, convertDollarAmountsInText(note, currency), price, action);
   }
@@ -137,11 +137,7 @@ function renderWhatIf(store: ScenarioStore, close: () => void): ElementChild {
     close();
     keepWhatIfAsOption(store, box.value.replace(/\s+/g, " ").trim() || suggested);
   };
-  box.addEventListener("keydown", (event) => {
-    if (event.key !== "Enter") return;
-    event.preventDefault();
-    keep();
-  });
+  onEnter(box, keep);
   const row = el(
     "div",
     "row",

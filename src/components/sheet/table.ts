@@ -3,6 +3,7 @@
 import type {GeoPermissibleObjects} from "d3-geo";
 import {formatRoundTrip} from "../../lib/analyses/regions/round-trips.js";
 import {formatTruncatedList} from "../../lib/common/text/message-template.js";
+import {getRecommendedLabel} from "../../lib/outputs/sheet/columns.js";
 import {listSections, listUsedParts} from "../../lib/outputs/sheet/details.js";
 import {hasMaps, listColumnLabels, listMainRows, type Row} from "../../lib/outputs/sheet/rows.js";
 import {createButton, type ElementChild, el, setText, type UpdatablePageSection} from "../dom.js";
@@ -204,7 +205,13 @@ export function createSheetTable(name: string): UpdatablePageSection<SheetView> 
       return group;
     };
     const head = createRow("head", createLabel("head", "", add), (column) => [
-      [column.name, column.caption, column.isRecommended, column.storedId, listColumnLabels(column, sheet)],
+      [
+        column.name,
+        column.caption,
+        column.isRecommended && getRecommendedLabel(sheet),
+        column.storedId,
+        listColumnLabels(column, sheet)
+      ],
       () => renderHeading(column, sheet)
     ]);
     const actions = createRow("actions", createLabel("actions", "", toggle), (column) => [

@@ -1,7 +1,7 @@
 // Writes the comparison sheet as spreadsheet cells, for its CSV, its Excel sheet and the memo's files.
 
 import {BYTE_ORDER_MARK, type CsvCell, formatCsvLine} from "../../common/text/format.js";
-import {type ComparisonSheet, getSelectedColumn, getTco, isComparable} from "./columns.js";
+import {type ComparisonSheet, getRecommendedLabel, getSelectedColumn, getTco, isComparable} from "./columns.js";
 import {listSections} from "./details.js";
 import {listColumnLabels, listMainRows, type Row} from "./rows.js";
 
@@ -21,7 +21,11 @@ export function buildSheetCells(sheet: ComparisonSheet): CsvCell[][] {
   };
 
   const labels = columns.map((column) =>
-    [column.isSelected && "This plan", column.isRecommended && "Recommended", ...listColumnLabels(column, sheet)]
+    [
+      column.isSelected && "This plan",
+      column.isRecommended && getRecommendedLabel(sheet),
+      ...listColumnLabels(column, sheet)
+    ]
       .filter(Boolean)
       .join(". ")
   );

@@ -9,6 +9,8 @@ export interface Column {
   readonly name: string;
   /** What its name does not say, such as its hubs or its terms. */
   readonly caption: string;
+  /** It is equal for columns that differ only in their layout. */
+  readonly family?: string;
   readonly isSelected: boolean;
   readonly isRecommended: boolean;
   /** Why the option does not apply to this fleet, or "". It then has no figures. */
@@ -32,6 +34,10 @@ export interface ComparisonSheet<Each extends Column = Column> {
 
 export const getSelectedColumn = <Each extends Column>({columns}: ComparisonSheet<Each>): Each =>
   columns.find(({isSelected}) => isSelected) as Each;
+
+/** Headroom recommends a layout. It does not choose between places or between the user's other ideas. */
+export const getRecommendedLabel = ({columns}: ComparisonSheet): string =>
+  new Set(columns.map(({family}) => family)).size > 1 ? "Recommended layout" : "Recommended";
 
 /** Returns a column's costs. An option that stops working is no saving, so it has none unless it is selected. */
 export function getDesign({figures, isSelected}: Column): DesignAssessment | undefined {

@@ -5,7 +5,7 @@ import {costParts} from "../../analyses/designs/assessment/tco-parts.js";
 import {splitSentences} from "../../common/text/format.js";
 import {escapeHtml} from "../../common/text/html.js";
 import {type Area, type Block, colors, combine, drawBox, drawTexts, FONT, small, type Text} from "../svg-text.js";
-import type {ComparisonSheet} from "./columns.js";
+import {type ComparisonSheet, getRecommendedLabel} from "./columns.js";
 import {listUsedParts} from "./details.js";
 import {type Cell, hasMaps, listColumnLabels, listMainRows} from "./rows.js";
 
@@ -111,7 +111,7 @@ function listHeadingTexts(sheet: ComparisonSheet, index: number): Text[] {
   const column = sheet.columns[index];
   if (!column) return [];
 
-  const states = [column.isSelected && "This plan", column.isRecommended && "Recommended"].filter(Boolean);
+  const states = [column.isSelected && "This plan", column.isRecommended && getRecommendedLabel(sheet)].filter(Boolean);
   return [
     {text: column.name, size: 18, isBold: true},
     small(states.join(", "), colors.good),

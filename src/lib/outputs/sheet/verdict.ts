@@ -38,7 +38,13 @@ export function judgeSelection(sheet: ComparisonSheet): Verdict | undefined {
   const gains = listGains(selected, rival, sheet);
   const losses = listGains(rival, selected, sheet);
   const hasReserve = (column: Column) => column.figures?.level !== "none";
-  const failover = !hasReserve(selected) && !hasReserve(rival) && least(others.filter(hasReserve), tco);
+  const failover =
+    !hasReserve(selected) &&
+    !hasReserve(rival) &&
+    least(
+      others.filter((column) => hasReserve(column) && column.family === selected.family),
+      tco
+    );
 
   const sentences = [
     gains.length > 0 && `It ${joinGains(gains)}.`,

@@ -51,7 +51,7 @@ export const listOptionChanges = memoize((sheet: Sheet, option: SheetOption, cat
   })
 );
 
-function describePlace(sheet: Sheet, option: SheetOption, catalog: Catalog): string {
+export function describePlace(sheet: Sheet, option: SheetOption, catalog: Catalog): string {
   const {input} = applyOption(sheet, option);
   const terms = describeTerms(input, catalog);
   return `${namePlace(input, catalog) || "the fleet's providers"}${terms && ` (${terms})`}`;
@@ -70,8 +70,8 @@ export const listOtherChoices = (sheet: Sheet, option: SheetOption, catalog: Cat
   );
 
 /**
- * Names each option of a sheet. One without a name is called after its layout, and after its place if they are in
- * several. A later option with the same name gets what sets it apart, so that adding one renames no other.
+ * Names each option of a sheet. One without a name is called after its layout, and after its place if that is not the
+ * first option's. A later option with the same name gets what sets it apart, so that adding one renames no other.
  *
  * @param titles the layout of each option, or `undefined` for one that does not apply
  */
@@ -87,10 +87,9 @@ export function nameOptions(sheet: Sheet, titles: readonly (LayoutTitle | undefi
     ];
     return {option, title, place: namePlace(input, catalog), qualifiers};
   });
-  const hasPlaces = new Set(plans.map(({place}) => place)).size > 1;
   const bases = plans.map(({option, title, place}, index) => {
     const layout = title?.layout ?? `Option ${index + 1}`;
-    return option.name || (hasPlaces && place ? `${layout} on ${place}` : layout);
+    return option.name || (place && place !== plans[0]?.place ? `${layout} on ${place}` : layout);
   });
 
   const names: string[] = [];
