@@ -22,9 +22,11 @@ export function describeAdvice({rows, advice}: {rows: readonly Option[]; advice?
   return [opening, best?.reason].filter(Boolean).join(" ");
 }
 
-/** Formats a bandwidth with three significant digits at most, such as "1,200 Mbit/s". */
-export const formatWan = (mbps: number): string =>
-  mbps ? `${formatNumber(mbps < 10 ? Math.ceil(mbps) : Math.round(roundToThreeDigits(mbps)))} Mbit/s` : "None";
+/** Rounds a bandwidth to three significant digits, and never to zero. */
+export const roundWan = (mbps: number): number => Math.round(mbps < 10 ? Math.ceil(mbps) : roundToThreeDigits(mbps));
+
+/** Formats a bandwidth, such as "1,200 Mbit/s". */
+export const formatWan = (mbps: number): string => (mbps ? `${formatNumber(roundWan(mbps))} Mbit/s` : "None");
 
 /** Formats the difference between two amounts in USD as they are displayed, such as "+€1,099". It is "" for none. */
 export function formatTcoChange(usd: number, currentUsd: number, currency: Currency): string {

@@ -8,7 +8,7 @@ import {formatRoundTrip} from "../../analyses/regions/round-trips.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../common/text/currency.js";
 import {formatCount, formatList, formatNumber, lowerFirst} from "../../common/text/format.js";
 import {formatTcoLabel} from "../../model/cost/cost.js";
-import {formatWan} from "../layouts.js";
+import {formatWan, roundWan} from "../layouts.js";
 import {
   type Column,
   type ComparisonSheet,
@@ -156,7 +156,7 @@ function createWanRow(sheet: ComparisonSheet): Row {
     isLive: true,
     cells: listCells(sheet, ({wanMbps}) => ({
       text: formatWan(wanMbps),
-      value: Math.ceil(wanMbps),
+      value: roundWan(wanMbps),
       share: wanMbps / highest
     }))
   };

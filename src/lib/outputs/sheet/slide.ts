@@ -71,7 +71,7 @@ export function renderSheetSlide(sheet: ComparisonSheet, text: SlideText, drawMa
     addRow(
       [{text: "Management clusters", color: colors.soft}],
       (index, {x, width}, top) => ({
-        markup: `<svg x="${x}" y="${top}" width="${width}" height="${MAP_HEIGHT}">${drawMap(index, width, MAP_HEIGHT)}</svg>`,
+        markup: `<svg x="${x}" y="${top}" width="${width}" height="${MAP_HEIGHT}">${drawBox(0, 0, width, MAP_HEIGHT, "#ffffff")}${drawMap(index, width, MAP_HEIGHT)}</svg>`,
         bottom: top + MAP_HEIGHT
       }),
       false
