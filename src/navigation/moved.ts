@@ -17,10 +17,11 @@ export const movedPages: Readonly<Record<string, string>> = {
  * matches every ID that starts with "alert-".
  */
 const movedSections: Readonly<Record<string, string>> = {
-  "#bill": "#where #beside",
+  "#bill": "#where #beside #architecture",
   "#notices": "#missing bill#notices cost#notices growth#notices layouts#notices limits#notices",
   "#steps": "growth#steps",
   "bill#layout": "bill#by-role-and-by-region",
+  "bill#nodes": "bill#lines",
   "configuration#files": "configuration#alerts configuration#alert- configuration#lab",
   "configuration#troubleshooting":
     "configuration#diagrams configuration#reading configuration#tools configuration#trouble- configuration#fix-",
