@@ -66,11 +66,13 @@ describe("BOM page downloads", () => {
     expect(csv.replaceAll("\r\n", "")).not.toContain("\n");
     expect(rows.some((row) => row.bought_item)).toBe(true);
 
-    // Management clusters share a row on screen if their pools are identical.
+    // Management clusters share their rows on screen if all of their pools are identical.
+    const describePools = (cluster: string | undefined) =>
+      rows
+        .filter((row) => row.role && row.management_cluster === cluster)
+        .map((row) => [row.role, row.bought_item, row.bought_count, row.bought_vcpu, row.bought_memory_gib]);
     const identical = groups(rows, (row) =>
-      row.management_cluster && row.role
-        ? [row.role, row.bought_item, row.bought_count, row.bought_vcpu, row.bought_memory_gib, row.disk_of_each].join()
-        : row.line
+      row.management_cluster && row.role ? `${row.role} of ${describePools(row.management_cluster)}` : row.line
     );
     expect(shown).toHaveLength(identical.length);
     for (const [name, same] of identical) {

@@ -36,7 +36,7 @@ const MONTHLY = "Monthly (OpEx)";
 const AMORTIZED = "Amortized monthly";
 const TCO = "3-year TCO";
 const BUDGET = "P90 budget";
-const CURRENT_LAYOUT = ".layouts .selected [data-label$=TCO] b";
+const CURRENT_LAYOUT = ".layouts .chosen [data-label$=TCO] b";
 
 /** Returns the first group of a pattern, with month names shortened to three letters. */
 function read(text: string, pattern: RegExp): string {

@@ -56,7 +56,7 @@ describe("the Mutual plan", () => {
     expect(await readText(page, ".memo")).not.toMatch(/Biggest risk|must wait|Waits/);
 
     await page.getByRole("button", {name: "Add failover"}).click();
-    await page.locator(".layouts .selected", {hasText: "2 hubs with failover"}).waitFor();
+    await page.locator(".layouts .chosen", {hasText: "2 hubs with failover"}).waitFor();
     await waitForCurrentResults(page);
     expect(await readText(page, ".key-figures")).toContain(cheapest.at(-1));
     expect(await readText(page, ".memo")).not.toMatch(/Headroom recommends|Recommended/);

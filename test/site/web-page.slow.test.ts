@@ -113,7 +113,7 @@ describe("a saved web page", () => {
     const linked = await page
       .locator("a[href], img")
       .evaluateAll((all) => all.map((each) => each.getAttribute("href")));
-    expect(linked).toEqual(["https://creativecommons.org/licenses/by/4.0/"]);
+    expect(linked).toEqual(["#reasons", "https://creativecommons.org/licenses/by/4.0/"]);
     expect(await page.evaluate(() => localStorage.length)).toBe(0);
     expect(problems).toEqual([]);
 
