@@ -8,7 +8,7 @@ describe("the Deploy page", () => {
     const {page, problems} = await visit("pages/configuration", {example: true});
     // The guide's action plan for the XL tier takes 12 weeks.
     expect(await readHeadline(page)).toContain("in 12 weeks");
-    const sections = await page.locator("#observablehq-main h2").allTextContents();
+    const sections = await page.locator("#observablehq-main h2:visible").allTextContents();
     expect(sections.slice(0, 3)).toEqual(["Rollout plan", "Scale test checklist", "Generated files"]);
 
     await page.locator(".phases input").first().check();

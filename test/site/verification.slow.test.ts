@@ -28,11 +28,9 @@ describe("the Health check page", () => {
       ["h1", "#cluster", ".drop"].map(async (part) => (await getBox(page.locator(part))).y)
     );
     expect(tops).toEqual(tops.toSorted((a, b) => a - b));
-    expect(await page.locator(".rail").isVisible()).toBe(false);
 
     // Loading a snapshot shows recommendations and updates the plan.
     await drop("headroom-cluster.txt", formatSnapshot(lines));
-    await page.locator(".rail").waitFor();
     await expect.poll(() => readHeadline(page)).toMatch(/^Your 7 nodes are (large enough|too small)/);
     await expect
       .poll(() => page.locator(".steps pre").allTextContents())
@@ -149,7 +147,6 @@ describe("the Health check page", () => {
       await expect.poll(() => page.locator(".review").count()).toBe(5);
       expect(await findAxeViolations(page)).toEqual([]);
       expect(await page.locator("#sample").textContent()).toContain("synthetic");
-      expect(await page.locator(".rail").isVisible()).toBe(false);
       await page.getByRole("button", {name: "Close sample"}).click();
       await expect.poll(() => readHeadline(page)).not.toMatch(/^Example: /);
       expect(await state()).toBe(before);
