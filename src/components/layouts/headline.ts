@@ -33,16 +33,16 @@ export function renderLayoutsHeading({live, options, sheet}: LayoutsState): HTML
   return dimElementWhenStale(el("span", "", verdict.headline), sheet.input === live.input);
 }
 
-/** Renders what the selected option buys, and any other design that is recommended. */
+/** Renders the design that is recommended instead, or else what the selected option buys. */
 export function renderLayoutsLeadParagraph({live, options, sheet}: LayoutsState): HTMLElement {
   const problem = describeInfeasibility(live.plan, live.catalog);
-  const verdict = sheet && judgeSelection(sheet);
+  const verdict = sheet && !options?.value.advice?.recommendation ? judgeSelection(sheet) : undefined;
   const text = verdict && `${options?.value.advice?.finding ? `${verdict.headline}. ` : ""}${verdict.detail} `;
   return el(
     "span",
     "",
     problem && el("span", "warning", `${problem} `),
-    text && dimElementWhenStale(el("span", "", text), sheet.input === live.input),
+    text && sheet && dimElementWhenStale(el("span", "", text), sheet.input === live.input),
     renderRecommendation(options)
   );
 }

@@ -57,8 +57,13 @@ export function drawThumbnail(
   const findCircle = (name: string) => circles.find(({region}) => region.name === name);
   const drawArc = (from: string, to: string, style: string) => {
     const [a, b] = [from, to].map(findCircle);
-    const points = a && b ? routeArc(a, b, circles, projection).map((point) => point.map((n) => n.toFixed(1))) : [];
-    return points.length ? `<path d="M${points.join("L")}" fill="none" ${style}/>` : "";
+    if (!a || !b) return "";
+
+    // An arc that leaves one edge of the map enters again at the other.
+    const points = routeArc(a, b, circles, projection);
+    const shift = Math.round(b.x - (points.at(-1)?.[0] ?? b.x));
+    const draw = (dx: number) => `M${points.map(([x, y]) => `${(x + dx).toFixed(1)},${y.toFixed(1)}`).join("L")}`;
+    return `<path d="${draw(0)}${shift ? draw(shift) : ""}" fill="none" ${style}/>`;
   };
   const arcs = [
     ...takeovers.map(([a, b]) => drawArc(a, b, `stroke="${palette.accent}" stroke-dasharray="3 3"`)),
@@ -77,15 +82,15 @@ export function drawThumbnail(
   });
 
   const named = circles.filter(({region}) => circles.length <= MAX_NAMED_REGIONS || (hasCounts && counts[region.name]));
-  return `<path d="${coast}" fill="${palette.land}"/>${arcs.join("")}${dots.join("")}${drawLabels(named, circles, size, palette)}`;
+  return `<path d="${coast}" fill="${palette.land}"/>${arcs.join("")}${dots.join("")}${drawLabels(named, size, palette)}`;
 }
 
 const drawText = (text: string, x: number, y: number, style: string): string =>
   `<text x="${x.toFixed(1)}" y="${y.toFixed(1)}" font-size="${FONT_PX}" text-anchor="middle" ${style}>${escapeHtml(text)}</text>`;
 
 /** Names each region below or above its circle, and leaves out a name that fits in neither place. */
-function drawLabels(named: readonly Circle[], circles: readonly Circle[], size: Size, palette: Palette): string {
-  const taken = circles.map(({x, y, r}) => ({x, y, width: 2 * r, height: 2 * r}));
+function drawLabels(named: readonly Circle[], size: Size, palette: Palette): string {
+  const taken = named.map(({x, y, r}) => ({x, y, width: 2 * r, height: 2 * r}));
   return sort(named, ({r}) => -r)
     .map(({region: {name}, ...circle}) => {
       const width = CHARACTER_PX * name.length;
@@ -103,7 +108,12 @@ function drawLabels(named: readonly Circle[], circles: readonly Circle[], size: 
         );
       if (y === undefined || width > size.width) return "";
       taken.push({x, y, width: width + 4, height: FONT_PX});
-      return drawText(name, x, y + 4, `fill="${palette.text}"`);
+      return drawText(
+        name,
+        x,
+        y + 4,
+        `fill="${palette.text}" stroke="${palette.background}" stroke-width="2.5" paint-order="stroke"`
+      );
     })
     .join("");
 }

@@ -157,7 +157,9 @@ function summarizePlan(forecast: GrowthForecast, workloadLicensesUsd: number): s
       label: money && formatTcoLabel(money.months),
       tco: money && format(tco),
       included: nameIncludedLicenses(plan),
-      licenses: lacksLicense && formatBeforeLicenses(plan.scenario)
+      licenses:
+        lacksLicense &&
+        (money?.missingLicenses ? `before ${money.missingLicenses}` : formatBeforeLicenses(plan.scenario))
     }),
     licenses > 0 &&
       formatMessage(catalog, "memo-grand-total", {licenses: format(licenses), total: format(tco + licenses)}),

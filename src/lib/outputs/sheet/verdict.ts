@@ -64,6 +64,7 @@ function listGains(column: Column, other: Column, {wanPrice}: ComparisonSheet): 
 
   const [ms, otherMs] = [a, b].map(({roundTrip}) => (roundTrip ? roundTrip.ms : 0));
   const isNearer = ms !== undefined && otherMs !== undefined && ms <= otherMs - CLEAR_MS;
+  const isOnlyLocal = !a.roundTrip && Boolean(b.roundTrip);
   const saved = b.wanMbps - a.wanMbps;
   const sendsLess = saved >= Math.max(CLEAR_WAN_MBPS, CLEAR_WAN_SHARE * b.wanMbps);
   const priced = wanPrice === "none" ? ", which is not priced" : "";
@@ -73,10 +74,9 @@ function listGains(column: Column, other: Column, {wanPrice}: ComparisonSheet): 
     !listShortfalls(column).length && listShortfalls(other).length > 0 && "meets your requirements",
     a.level === "region" && b.level !== "region" && "survives the loss of a region",
     a.level === "management-cluster" && b.level === "none" && "survives the loss of a management cluster",
-    isNearer &&
-      (ms
-        ? `shortens the worst round trip from ${formatMs(otherMs)} to ${formatMs(ms)}`
-        : "manages every region locally"),
+    isOnlyLocal
+      ? "manages every region locally"
+      : isNearer && `shortens the worst round trip from ${formatMs(otherMs)} to ${formatMs(ms)}`,
     sendsLess &&
       (a.wanMbps
         ? `sends ${formatPercent(saved / b.wanMbps)} less over the WAN${priced}`
