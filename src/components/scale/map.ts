@@ -59,7 +59,7 @@ export class ScaleMapController {
   readonly status = el("small", "map-status");
   readonly readout = el("div", "readout");
   readonly modeControl = createSegmentedControl("Color by", modeNames, "count", (mode) => this.#setMode(mode));
-  readonly exportButton = createDownloadButton("Export map (CSV)", () => this.#export());
+  readonly exportButton = createDownloadButton("Export map (CSV)", () => this.#export(), {className: "primary"});
   readonly #allTiers = el("input", {type: "checkbox"});
   readonly rangeControl = el("label", "all-tiers screen-only", this.#allTiers, "Show all scale tiers");
   readonly view = createInteractiveScaleMap({

@@ -69,7 +69,8 @@ export function createStopChart(noun: "clusters" | "machines", fixedCaption?: HT
     if (fixedCaption) fixedCaption.hidden = outline !== undefined;
     if (index === undefined) {
       setText(title, `Bars: ${tcoLabel}`);
-      setText(amount, highest && shown.at(-1) ? `up to ${formatShortAmount(highest, currency)}` : "");
+      const last = shown.at(-1)?.tco;
+      setText(amount, last ? `${formatShortAmount(last, currency)} at ${formatNumber(values.at(-1) ?? 0)}` : "");
     } else {
       setText(title, formatCount(values[index] ?? 0, noun));
       setText(amount, outline ? describeTco(outline, currency) : "…");

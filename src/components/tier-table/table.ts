@@ -130,7 +130,7 @@ function renderHeadings({live, bom, hubs, costKey, isWhatIf}: Table): HTMLElemen
     heading(
       "",
       el("h2", "", "Bill of materials"),
-      hasOutlines ? "Outlined ones are added" : `One square is one ${noun}`
+      el("span", "squares-key", hasOutlines ? "Outlined ones are added" : `One square is one ${noun}`)
     ),
     hubs.map(({name, note}) =>
       heading("hub", el("b", {title: name}, name || upperFirst(`${noun}s`)), el("div", {title: note}, note))
