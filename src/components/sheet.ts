@@ -31,6 +31,12 @@ export function createSheet(
     contents
   );
   let opener: Element | null = null;
+  let revealedScrollY: number | undefined;
+
+  function reveal(): void {
+    revealKeyFigures(element);
+    revealedScrollY = scrollY;
+  }
 
   function show(): void {
     if (element.hidden) return;
@@ -60,7 +66,7 @@ export function createSheet(
     show();
     showResult();
     title.focus({preventScroll: true});
-    revealKeyFigures(element);
+    reveal();
   }
 
   function close(): void {
@@ -76,6 +82,10 @@ export function createSheet(
     if (!element.hidden)
       document.querySelector<HTMLElement>(".toast")?.style.setProperty("--sheet-height", `${element.offsetHeight}px`);
   }).observe(element);
+  // An alert that arrives later would push the figures under the sheet. A page that the user has scrolled stays put.
+  new ResizeObserver(() => {
+    if (!element.hidden && scrollY === revealedScrollY) reveal();
+  }).observe(document.body);
   store.on("change", show);
   store.on("settle", showResult);
   document.querySelector("main")?.after(element);
