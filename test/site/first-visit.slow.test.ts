@@ -17,7 +17,7 @@ import {
   visit
 } from "./browser.js";
 import {findClippedElements} from "./clipped-elements.js";
-import {waitForCurrentResults} from "./rendering.js";
+import {getBox, waitForCurrentResults} from "./rendering.js";
 import {findAxeViolations} from "./violations.js";
 
 const button = (page: Page, name: string) => page.getByRole("button", {name, exact: true});
@@ -179,11 +179,12 @@ describe("Plan your fleet", () => {
 
     for (const viewport of [laptopViewport, phoneViewport]) {
       await resize(page, viewport);
-      const overflow = await dialog(page).evaluate((box) => [
-        box.scrollWidth - box.clientWidth,
-        box.scrollHeight - box.clientHeight
-      ]);
-      expect(overflow).toEqual([0, 0]);
+      expect(await dialog(page).evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+      // On a phone, the questions scroll above the result and the buttons.
+      const {y, height} = await getBox(button(page, "Show my plan"));
+      expect(y + height).toBeLessThan(viewport.height);
+      if (viewport === laptopViewport)
+        expect(await dialog(page).evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
       for (const colorScheme of ["light", "dark"] as const) {
         await page.emulateMedia({colorScheme});
         expect(await findAxeViolations(page)).toEqual([]);

@@ -15,7 +15,7 @@ import {
   readText,
   visit
 } from "./browser.js";
-import {getBox} from "./rendering.js";
+import {getBox, waitUntilStable} from "./rendering.js";
 
 const link = formatScenarioQuery(insurer, catalog);
 const getCell = (page: Page, name: string) => page.getByLabel(name, {exact: true});
@@ -189,6 +189,7 @@ test.each([desktopViewport, phoneViewport])("the table works by keyboard at $wid
   );
   expect(await readSize(page)).toEqual(["180", "1,973"]);
 
+  await waitUntilStable(page);
   const [figures, sheet] = await Promise.all(
     [".key-figures", ".fleet-sheet"].map((each) => getBox(page.locator(each)))
   );

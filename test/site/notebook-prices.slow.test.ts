@@ -11,8 +11,9 @@ test("the Notebook uses a price book from browser storage", async () => {
 
   const {page, problems} = await visit("pages/notebook?clusters=300");
   const readLines = async () => {
-    await waitUntilStable(page);
     const lines = page.locator('#observablehq-main svg [aria-label="line"] path');
+    await lines.first().waitFor({state: "attached"});
+    await waitUntilStable(page);
     return lines.evaluateAll((paths) => paths.map((path) => path.getAttribute("d")));
   };
   const builtIn = await readLines();

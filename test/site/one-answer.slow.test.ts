@@ -99,6 +99,7 @@ async function readSite(query: string) {
 
   await openPage("bill");
   await openPools(page);
+  await waitForCurrentResults(page);
   const bom = {
     heading: await text("h1"),
     costs: await page.locator("#nodes tfoot [data-column]").filter({hasText: /[$€]/}).allTextContents(),

@@ -31,7 +31,7 @@ describe("the Scale map page", () => {
     const before = Number(await dot.getAttribute("cx"));
     const ticks = await readTicks(page);
     const slider = await page.getByRole("slider").first().boundingBox();
-    await page.mouse.move((slider?.x ?? 0) + 0.8 * (slider?.width ?? 0), (slider?.y ?? 0) + (slider?.height ?? 0) / 2);
+    await page.mouse.move((slider?.x ?? 0) + 0.58 * (slider?.width ?? 0), (slider?.y ?? 0) + (slider?.height ?? 0) / 2);
     await page.mouse.down();
     await expect.poll(async () => Number(await dot.getAttribute("cx"))).toBeGreaterThan(before);
     expect(await page.locator(".stale").count()).toBe(0);
