@@ -70,7 +70,8 @@ describe("the IOPS and network page", () => {
     expect(await field.inputValue()).toBe("300");
 
     await field.fill("fast");
-    await section.getByText(/must be a number from 0\.01/).waitFor();
+    await field.press("Enter");
+    await section.getByText(/a number from 0\.01/).waitFor();
     await upload(fioFile(fioJob()));
     await expect.poll(() => field.inputValue()).toMatch(/^[\d.]+$/);
     await expect.poll(() => new URL(page.url()).searchParams.get("etcdDiskMs")).toBe(await field.inputValue());
