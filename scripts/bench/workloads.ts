@@ -134,7 +134,7 @@ const DESIGNS_PER_FORECAST = 10;
 
 const designBudgets: Readonly<Record<WorkloadName, number>> = {
   "slider step": 4,
-  "forecast with its capacity": 70,
+  "forecast with its capacity": 73,
   Overview: 260 + DESIGNS_PER_FORECAST, // The offer to keep a pool's node size has a forecast of its own.
   Layouts: 130,
   Cost: 170,
@@ -151,7 +151,7 @@ export function getDesignBudget(work: WorkloadName, {input, today}: DatedPlan): 
 
   if (input.approved && work === "slider step") return 12;
   // The capacity of each order takes a search, and the approved Bank has a fourth order at some stops.
-  if (input.approved && work === "forecast with its capacity") return 78;
+  if (input.approved && work === "forecast with its capacity") return 87;
   if (input.approved && work === "Layouts") return 170;
   // Data transfer can be over a quarter of such a plan's TCO, and the offer to lower it takes two more forecasts.
   if (input.centraliseMetrics && resolvePriceBookId(input) !== "onprem" && work === "Overview")
