@@ -71,7 +71,7 @@ async function drag(page: Page, stops: number, timesSteps = true): Promise<Drag>
     const {x, y, width, height} = slider.getBoundingClientRect();
     const thumb = document.querySelector(".track .thumb")?.offsetWidth ?? ${THUMB_PX};
     const scale = (width - thumb) / (slider.max - slider.min);
-    return {x: x + thumb / 2 + scale * (slider.value - slider.min), y: y + height / 2, stepPx: scale * slider.step};
+    return {x: x + thumb / 2 + scale * (slider.value - slider.min), y: y + height / 2, stepPx: scale * (slider.step || 1)};
   })()`);
   await page.evaluate(`window.timesSteps = ${timesSteps}; ${recordDrag}`);
   await page.mouse.move(x, y);
@@ -100,7 +100,7 @@ export async function timeDrags(
     .locator("input[type=range]")
     .first()
     .evaluate(({max, step, value}: HTMLInputElement) => ({max, step, value}));
-  const stops = Math.min(STOPS, (Number(max) - Number(value)) / Number(step) - 1);
+  const stops = Math.min(STOPS, (Number(max) - Number(value)) / Number(step || 1) - 1);
   const first = await drag(page, stops);
   await page.evaluate("whenIdle()");
   const prepared = await drag(page, -stops);
