@@ -102,7 +102,8 @@ describe("the bands of the scale map", () => {
     ["a cap of 730 clusters", {scaleOutAt: 730}]
   ])("agree with plan() on both sides of every boundary, for %s", (_, changes) => {
     const settings = withoutFleetSize({...initialExampleScenario, ...changes});
-    const count = (fleet: ScaleMapFleetSize) => plan({...settings, ...fleet, lookahead: "none"}, catalog).management.clusters;
+    const count = (fleet: ScaleMapFleetSize) =>
+      plan({...settings, ...fleet, lookahead: "none"}, catalog).management.clusters;
     const {drawnAt} = trace(
       grid,
       (fleet) => planFleetSizesForScaleMap(settings, [fleet], catalog, false)[0] as ScaleMapPlanSummary
