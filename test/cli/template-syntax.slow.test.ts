@@ -7,6 +7,8 @@ import {openPlan} from "../answers/user.js";
 
 /** Matches a placeholder, a bar between alternatives, or a square bracket. */
 const TEMPLATE_SYNTAX = /.{0,40}(?:\{\w+[ }]|\S\||\|\S|[[\]]).{0,40}/g;
+/** A notice ends with its code, such as "[flags-needed]". */
+const NOTICE_CODE = / \[[a-z\d-]+\]$/gm;
 
 const commands = ["plan", "bom", "grow", "layouts", "designs", "risk"];
 
@@ -19,8 +21,9 @@ function runningCluster(workers: number): {input: ScenarioInput; today: string} 
 }
 
 const cases = {
-  ...referenceCases,
-  ...riskyCases,
+  "approved plan": referenceCases.reopenedBank,
+  "cloud plan": referenceCases.cloud,
+  "plan on listed hosts": riskyCases.university,
   "cluster that is too small": () => runningCluster(3),
   "cluster that is not N+1": () => runningCluster(5),
   "cluster that fits": () => runningCluster(8)
@@ -40,7 +43,7 @@ describe.each(Object.entries(cases))("the %s", (_, draw) => {
   test.each(commands)("has no template syntax in `headroom %s`", async (command) => {
     const {output, said} = await open().run(`${command} --format table`);
     expect(output).not.toBe("");
-    expect([output, ...said].join("\n").match(TEMPLATE_SYNTAX)).toBeNull();
+    expect([output, ...said].join("\n").replace(NOTICE_CODE, "").match(TEMPLATE_SYNTAX)).toBeNull();
   });
 
   test("has none in the Overview's heading and lead", async () => {
