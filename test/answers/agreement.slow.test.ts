@@ -1,12 +1,12 @@
 import {csvParse} from "d3";
 import {describe, expect, test} from "vitest";
 import {comparePlansOnAllMetrics, comparePlanTotals} from "../../src/lib/analyses/compare/compare.js";
-import {buildDecisionMemo} from "../../src/lib/analyses/compare/memo.js";
 import {planAllLayouts} from "../../src/lib/analyses/designs/candidates/layouts.js";
 import {analyzeZoneClusterAndRegionOutages} from "../../src/lib/analyses/failure/failure.js";
 import {buildForecast, forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
+import {measureColumn} from "../../src/lib/analyses/queries/column.js";
 import {convertPlanToSweepRow} from "../../src/lib/analyses/sweep/rows.js";
-import {formatCount, formatNumber, formatUsd} from "../../src/lib/common/text/format.js";
+import {formatNumber, formatUsd} from "../../src/lib/common/text/format.js";
 import type {PriceBookId} from "../../src/lib/inputs/catalog/price-books.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {resolvePriceBookId} from "../../src/lib/inputs/scenario/scenario.js";
@@ -144,11 +144,7 @@ describe("consistency between outputs", () => {
       const catalog = books.aws;
       const planned = plan({...input, priceBook: "aws"}, catalog);
       const usd = formatUsd(planned.cost?.eachMonth.plan ?? Number.NaN);
-      const decisionMemo = buildDecisionMemo(
-        [{letter: "a", name: "a", ...toOption(planned), catalog}],
-        catalog,
-        new Date(TODAY)
-      );
+      const {outlook} = measureColumn(forecastGrowth({...input, priceBook: "aws"}, catalog, TODAY), "");
       const unwrapped = formatPlanReport(withoutOrder(planned), catalog).replaceAll("\n", " ");
       expect(describePlanCost(planned, catalog)).toContain(`${usd}/month`);
       expect(unwrapped).toContain(`${usd}/month`);
@@ -158,9 +154,7 @@ describe("consistency between outputs", () => {
         formatNumber(planned.provisioned?.orders[0]?.count.plan ?? Number.NaN)
       );
       const {unmanaged} = analyzeZoneClusterAndRegionOutages(planned, catalog).rows[1] ?? {};
-      expect(decisionMemo.options[0]?.losses["management-cluster"]).toContain(
-        `${formatCount(unmanaged?.clusters ?? Number.NaN, "clusters")} unmanaged`
-      );
+      expect(outlook?.clusterFailure.unmanaged).toBe(unmanaged?.clusters);
     }
   });
 });

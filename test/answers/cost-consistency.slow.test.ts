@@ -8,12 +8,12 @@ import {plan} from "../../src/lib/model/plan/plan.js";
 import {formatPurchaseOrderCsv} from "../../src/lib/outputs/order.js";
 import {formatDetailedBomCsv, formatPlanJson} from "../../src/lib/outputs/released/plan-file.js";
 import {operations} from "../support/library.js";
-import {catalogs as books, toOption} from "../support/priced.js";
+import {catalogs as books} from "../support/priced.js";
 import {withServices} from "../support/scenarios.js";
 import {tries} from "../support/tries.js";
 import {drawScenarios} from "./cases.js";
 
-const today = new Date("2026-12-22");
+const today = "2026-12-22";
 const fleets = [withServices, ...drawScenarios(tries(40, 4), 31)];
 
 describe("monthly cost", () => {
@@ -21,23 +21,14 @@ describe("monthly cost", () => {
     for (const input of fleets) {
       const catalog = books[resolvePriceBookId(input)];
       const planned = plan(input, catalog);
-      const [option] = buildDecisionMemo(
-        [{letter: "a", name: "", ...toOption(planned), catalog}],
-        catalog,
-        today
-      ).options;
+      const {forecast} = buildDecisionMemo(withoutOrder(planned), catalog, today);
       const total = csvParse(
-        formatPurchaseOrderCsv(
-          withoutOrder(planned),
-          catalog,
-          operations.orders,
-          option?.forecast ?? expect.fail("is an option")
-        ).slice(1)
+        formatPurchaseOrderCsv(withoutOrder(planned), catalog, operations.orders, forecast).slice(1)
       ).at(-1);
       const [line] = csvParse(formatDetailedBomCsv(withoutOrder(planned), catalog, "").slice(1));
       const costs = {
         layouts: planAllLayouts(input, catalog).find(({isCurrent}) => isCurrent)?.plan.cost?.month.plan,
-        memo: option?.plan.cost?.month.plan,
+        memo: forecast.plan.cost?.month.plan,
         order: Number(total?.["Sum a month (USD)"]),
         bill: Number(line?.total_usd_month),
         json: JSON.parse(formatPlanJson(withoutOrder(planned), catalog, undefined, "2026-12-17", true)).cost.month.plan

@@ -1,9 +1,6 @@
 // Checks the statements that users meet on the way from their own cluster list to an approved plan.
 
 import {describe, expect, test} from "vitest";
-import {buildCashTable} from "../../src/lib/analyses/compare/cash-table.js";
-import {buildDecisionMemo, summarizeSelectedPlan} from "../../src/lib/analyses/compare/memo.js";
-import {buildDecisionMemoTable} from "../../src/lib/analyses/compare/option-rows.js";
 import {explainChanges} from "../../src/lib/analyses/compare/reasons/reasons.js";
 import {buildActionPlan} from "../../src/lib/analyses/growth/actions.js";
 import {approvePlan} from "../../src/lib/analyses/growth/approve.js";
@@ -19,8 +16,11 @@ import {USD} from "../../src/lib/common/text/currency.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {resizeRegion, toRows} from "../../src/lib/inputs/scenario/fleet/rows.js";
 import {createEqualRegions} from "../../src/lib/inputs/scenario/parse.js";
+import {listColumnLabels} from "../../src/lib/outputs/sheet/rows.js";
+import {judgeSelection} from "../../src/lib/outputs/sheet/verdict.js";
 import {planScenario} from "../sizing-properties/fleets.js";
 import {fleetOf} from "../support/fleet-tables.js";
+import {buildSheet, sumCsvRows} from "../support/sheet.js";
 import {quickChecks, slowChecks} from "./statements.js";
 import {type OpenPlan, openPlan} from "./user.js";
 
@@ -127,31 +127,18 @@ describe("an approved plan with a commitment in each region", () => {
   const proposed = onDemand.change({commitment: "3yr"});
   const approve = () => proposed.change(approvePlan(proposed.forecast()));
 
-  function writeMemo(today: string) {
-    const plans = [approve(), proposed].map(({input}) => openPlan(input, today));
-    const options = plans.map(({bom, catalog}, index) => ({
-      letter: "ab".charAt(index),
-      name: "Option",
-      bomPlan: bom(),
-      plan: bom().ordered,
-      catalog
-    }));
-    return buildDecisionMemo(options, proposed.catalog, new Date(today));
-  }
+  const compare = (today: string) => buildSheet({Approved: approve().input, Proposed: proposed.input}, today);
 
   test("needs as much cash as it did before the approval", () => {
-    const [approved, other] = buildCashTable(writeMemo(TODAY), USD).rows.map(({amounts}) => Number(amounts.at(-1)));
+    const [approved, other] = sumCsvRows(compare(TODAY), /^Payments: (Approved upfront|Cash)/);
+    expect(approved).toBeGreaterThan(0);
     expect(Math.abs(Number(approved) - Number(other))).toBeLessThanOrEqual(1);
   });
 
-  test.each([
-    [TODAY, true, undefined],
-    ["2027-02-03", false, ["March 2030", "February 2030"]]
-  ])("on %s, is compared with an option only if they end together", (today, isCompared, ends) => {
-    const {options, fleet} = writeMemo(today);
-    const table = buildDecisionMemoTable(options, USD, proposed.catalog).flatMap((section) => section.rows);
-    expect(summarizeSelectedPlan(options, fleet, proposed.catalog).includes("Option B")).toBe(isCompared);
-    expect(table.find(({name}) => name === "TCO through")?.values).toEqual(ends);
+  test.each([TODAY, "2027-02-03"])("on %s, is not ranked against an option from before the approval", (today) => {
+    const sheet = compare(today);
+    expect(judgeSelection(sheet)).toBeUndefined();
+    expect(sheet.columns.map((column) => listColumnLabels(column, sheet))).toEqual([["Approved"], ["Before approval"]]);
   });
 
   test("names a new region instead of a capacity of two clusters", () => {

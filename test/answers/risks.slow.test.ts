@@ -5,15 +5,13 @@ import {describe, expect, test} from "vitest";
 import {listEndpointRows} from "../../src/lib/analyses/bom/endpoints.js";
 import {countPrerequisite, listPrerequisites} from "../../src/lib/analyses/bom/prerequisites.js";
 import {listStorageRows} from "../../src/lib/analyses/bom/storage.js";
-import {buildCashTable} from "../../src/lib/analyses/compare/cash-table.js";
 import {buildDecisionMemo} from "../../src/lib/analyses/compare/memo.js";
 import {findRemedy} from "../../src/lib/analyses/designs/options/rows.js";
 import {buildOverviewPageGrowthForecast} from "../../src/lib/analyses/queries/overview.js";
-import {getDisplayCurrency, USD} from "../../src/lib/common/text/currency.js";
-import {renderLayoutsSvg} from "../../src/lib/outputs/layouts-svg.js";
 import {buildDecisionMemoSpreadsheetRows} from "../../src/lib/outputs/memo.js";
 import {formatSummary} from "../../src/lib/outputs/web-page/summary.js";
 import {buildPlanWorkbook} from "../../src/lib/outputs/workbooks.js";
+import {buildLayoutSheet, buildSheet, readSheetCsv, readSlide, sumCsvRows} from "../support/sheet.js";
 import {readWorkbook} from "../support/workbook.js";
 import {type AgreementCase, referenceCases, riskyCases} from "./cases.js";
 import {type OpenPlan, openPlan} from "./user.js";
@@ -23,23 +21,13 @@ function open(draw: () => AgreementCase): OpenPlan {
   return openPlan(input, today);
 }
 
-function writeMemo(plans: readonly OpenPlan[], selected = 0) {
-  const options = plans.map(({bom, catalog}, index) => ({
-    letter: "abc".charAt(index),
-    name: "Option",
-    bomPlan: bom(),
-    plan: bom().ordered,
-    catalog
-  }));
-  const [{catalog, today}] = plans as [OpenPlan];
-  return buildDecisionMemo(options, catalog, new Date(today), selected);
-}
+const writeMemo = ({bom, catalog, today}: OpenPlan) => buildDecisionMemo(bom(), catalog, today);
 
 const toPlainText = (markup: string) => markup.replace(/<[^>]*>/g, " ").replace(/\s+/g, " ");
 
 async function drawSlide(plan: OpenPlan): Promise<string> {
-  const [layouts, caveats] = [await plan.ask("options", "short"), await plan.ask("caveats")];
-  return toPlainText(renderLayoutsSvg(layouts, getDisplayCurrency(plan.scenario), caveats));
+  const [{defaults}, {risk}] = [await plan.ask("options", "short"), await plan.ask("caveats")];
+  return readSlide(buildLayoutSheet(plan.input, defaults, plan.today), {risk: risk?.text ?? ""});
 }
 
 /** Returns the remedy that the Overview shows beside its headline risk. */
@@ -63,9 +51,9 @@ describe.each([
   });
 
   test("leads the memo, however many options it compares", () => {
-    const other = plan.change({horizon: 24});
-    for (const memo of [writeMemo([plan]), writeMemo([other, plan], 1)]) {
-      const [, first] = buildDecisionMemoSpreadsheetRows(memo, "", plan.catalog);
+    const options = {Other: plan.change({horizon: 24}).input, Selected: plan.input};
+    for (const extras of [{}, {sheet: buildSheet(options, plan.today, "Selected")}]) {
+      const [, first] = buildDecisionMemoSpreadsheetRows(writeMemo(plan), extras);
       expect(first).toEqual(["Warning", expect.stringContaining(`Biggest risk: ${title}`)]);
     }
   });
@@ -87,7 +75,7 @@ test.each(["example", "bank", "retailer", "mutual", "cloud", "startup"] as const
     const plan = open(referenceCases[name]);
     expect(await plan.ask("headlineRisk")).toBeNull();
     expect((await plan.ask("caveats")).risk).toBeUndefined();
-    expect(writeMemo([plan]).warnings).toEqual([]);
+    expect(writeMemo(plan).warnings).toEqual([]);
     expect((await plan.run("plan --format table")).output).not.toContain("Biggest risk");
   }
 );
@@ -107,31 +95,29 @@ describe("the telco's slide", () => {
 
   test("says what a region takes with it, and names no layout that it does not show", async () => {
     const slide = await drawSlide(telco);
-    expect(slide).toContain("Losing Madrid loses the metrics history in every layout.");
+    expect(slide).toContain("Metrics history is lost");
     expect(slide).not.toContain("Hierarchical");
   });
 
   test("says that it is without licenses until the last one is priced", async () => {
     const hypervisor = telco.change({prices: {"onprem/licence-usd-per-core": 400}});
-    expect(await drawSlide(hypervisor)).toContain("without platform licenses");
-    expect(await drawSlide(hypervisor.change({licences: {managementVcpu: 70}}))).not.toContain("licenses");
+    expect(await drawSlide(hypervisor)).toContain("Includes hypervisor licenses, excludes platform licenses");
+    const licensed = await drawSlide(hypervisor.change({licences: {managementVcpu: 70}}));
+    expect(licensed).toContain("Includes hypervisor and platform licenses");
+    expect(licensed).not.toMatch(/excludes/i);
   });
 });
 
 test("the memo gives each growth case the payments of `headroom grow`", async () => {
   const plans = [10, 40, 100].map((growthPercent) => open(riskyCases.saas).change({growthPercent}));
-  const {headings, rows} = buildCashTable(writeMemo(plans), USD);
+  const sheet = buildSheet(Object.fromEntries(plans.map(({input}, index) => [`Case ${index}`, input])), plans[0].today);
+  const headings = readSheetCsv(sheet).flatMap(({Item}) => (Item?.startsWith("Cash") ? Item : []));
+  const cash = sumCsvRows(sheet, /^Payments: Cash/);
 
-  expect(headings).toEqual(["Cash, 2027", "Cash, 2028", "Cash, 2029", "Total cash"]);
-  // 180 clusters × 1.1³, 1.4³ and 2³.
-  expect(rows.map(({growth}) => growth)).toEqual([
-    "240 clusters in January 2030 (+10%/year)",
-    "494 clusters in January 2030 (+40%/year)",
-    "1,440 clusters in January 2030 (+100%/year)"
-  ]);
+  expect(headings).toEqual(["Cash, 2027", "Cash, 2028", "Cash, 2029"]);
   for (const [index, plan] of plans.entries()) {
     const {money} = JSON.parse((await plan.run("grow --format json")).output);
-    expect(rows[index]?.amounts.at(-1)).toBe(Math.round(money.total));
+    expect(cash[index]).toBe(Math.round(money.total));
   }
 });
 

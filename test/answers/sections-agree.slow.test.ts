@@ -22,6 +22,7 @@ import {buildHostingTable, describeHostingVerdict} from "../../src/lib/outputs/h
 import {getCatalog} from "../sizing-properties/fleets.js";
 import {LIGHT_NKP} from "../support/nkp.js";
 import {aws, onprem} from "../support/priced.js";
+import {buildSheet, sumCsvRows} from "../support/sheet.js";
 import {serverCases} from "./cases.js";
 
 const TODAY = "2026-12-30";
@@ -37,6 +38,7 @@ function compareWithAws(input: ScenarioInput, name: string, discountPercent = 60
   ] as const;
   const rows = options.map(({input, ...option}) => ({
     ...option,
+    input,
     ...(computeHostingCost(forecast(input)) ?? expect.unreachable()),
     moves: "",
     commitment: undefined,
@@ -44,7 +46,10 @@ function compareWithAws(input: ScenarioInput, name: string, discountPercent = 60
     isLeading: true
   }));
   const table = buildHostingTable(rows, forecast(input).growth.scenario, USD);
-  const [servers = 0, cloud = 0] = table.rows.map(({cash}) => sum(cash));
+  const [servers = 0, cloud = 0] = sumCsvRows(
+    buildSheet(Object.fromEntries(options.map(({name, input}) => [name, input])), TODAY),
+    /^Payments: Cash/
+  );
   return {verdict: describeHostingVerdict(table), extraCash: `$${(cloud - servers).toLocaleString("en-US")}`};
 }
 const findRow = (input: ScenarioInput, id: string) =>

@@ -6,9 +6,9 @@ import {JSDOM} from "jsdom";
 import {describe, expect, test} from "vitest";
 import {buildArchitectureDiagram} from "../../src/lib/analyses/bom/architecture.js";
 import {buildBom} from "../../src/lib/analyses/bom/bom.js";
-import {buildDecisionMemo} from "../../src/lib/analyses/compare/memo.js";
 import {stateBiggestRisk} from "../../src/lib/analyses/decision/caveats.js";
 import {summarizeLargestFailures} from "../../src/lib/analyses/failure/largest.js";
+import {measureColumn} from "../../src/lib/analyses/queries/column.js";
 import {computePoolOutlook} from "../../src/lib/analyses/queries/pool-outlook.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {renderArchitectureSvg} from "../../src/lib/outputs/architecture-svg.js";
@@ -114,7 +114,7 @@ describe("a plan with three named hubs", () => {
 });
 
 describe("two hubs of unequal size", () => {
-  const {bom, catalog} = openPlan(
+  const {bom, forecast} = openPlan(
     {
       clusters: 600,
       machines: 9_000,
@@ -126,10 +126,8 @@ describe("two hubs of unequal size", () => {
     today
   );
 
-  test("the memo counts the clusters of the larger one", () => {
-    const option = {letter: "a", name: "Option", bomPlan: bom(), plan: bom().ordered, catalog};
-    const {options} = buildDecisionMemo([option], catalog, new Date(today), 0);
-    expect(options[0]?.losses["management-cluster"]).toContain(`${0.85 * 600} clusters unmanaged`);
+  test("the sheet counts the clusters of the larger one", () => {
+    expect(measureColumn(forecast(), "westeurope").outlook?.clusterFailure.unmanaged).toBe(0.85 * 600);
   });
 
   test("the diagram's legend has the workers of both", () => {

@@ -25,11 +25,10 @@ describe("the risk of a slow etcd disk", () => {
 
   test("is under the headline, in the memo and in the terminal report, with both latencies", async () => {
     const {ask, bom, catalog, run} = open({etcdDiskMs: 14});
-    const option = {letter: "a", name: "Option", bomPlan: bom(), plan: bom().ordered, catalog};
     const latencies = /14 ms disk .* 10 ms fsync/;
 
     expect(await ask("headlineRisk")).toMatchObject({id: "slow-disk", text: expect.stringMatching(latencies)});
-    expect(JSON.stringify(buildDecisionMemo([option], catalog, new Date(TODAY), 0).risks)).toMatch(latencies);
+    expect(JSON.stringify(buildDecisionMemo(bom(), catalog, TODAY).risks)).toMatch(latencies);
     expect((await run("plan --format table")).output.replace(/\s+/g, " ")).toMatch(latencies);
   });
 

@@ -1,10 +1,12 @@
 import {describe, expect, test} from "vitest";
-import {buildDecisionMemo, summarizeSelectedPlan} from "../../../../src/lib/analyses/compare/memo.js";
+import {buildDecisionMemo} from "../../../../src/lib/analyses/compare/memo.js";
 import {findBreakEvenPrice} from "../../../../src/lib/analyses/designs/break-even.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";
+import {describeAlternative} from "../../../../src/lib/outputs/memo.js";
 import {catalogs} from "../../../support/priced.js";
+import {buildSheet, getCells} from "../../../support/sheet.js";
 
 const TODAY = "2026-12-31";
 const LICENSE = "onprem/licence-usd-per-core";
@@ -43,28 +45,26 @@ describe("findBreakEvenPrice", () => {
 });
 
 describe("a memo that compares servers with a cloud", () => {
-  function summarize(...inputs: ScenarioInput[]): string {
-    const candidates = inputs.map((input, index) => {
-      const {bomPlan, plan, catalog} = forecast(input);
-      return {letter: "ab"[index] ?? "", name: "", bomPlan, plan, catalog};
-    });
-    const {options, fleet} = buildDecisionMemo(candidates, catalogs.onprem, new Date(TODAY));
-    return summarizeSelectedPlan(options, fleet, catalogs.onprem);
+  const licensed = {...servers, prices: {[LICENSE]: 50}};
+  function summarize(input: ScenarioInput): string {
+    const {bomPlan, catalog} = forecast(input);
+    return buildDecisionMemo(bomPlan, catalog, TODAY).summary;
   }
 
-  test("gives the break-even price, whichever is selected", () => {
-    const breakEven = `the break-even price of a hypervisor license is $${expected.toFixed(2)} per core per year`;
-    expect(summarize(servers, cloud)).toContain(`higher before licenses. Against option B, ${breakEven}`);
-    expect(summarize(cloud, servers)).toContain(`lower before licenses. Against option B, ${breakEven}`);
+  test.each(["Servers", "Cloud"])("says that the servers lack a license price if %s is selected", (selected) => {
+    expect(describeAlternative(buildSheet({Servers: servers, Cloud: cloud}, TODAY, selected))).toContain(
+      "Servers also needs hypervisor licenses, which are not priced."
+    );
   });
 
-  test("gives no break-even price against servers whose license has a price", () => {
-    const summary = summarize({...servers, server: ["32x512:7.68TB@16000"], prices: {[LICENSE]: 50}}, servers);
-    expect(summary).toContain("lower (only option A includes hypervisor licenses).");
-    expect(summary).not.toContain("break-even");
+  test("says which of two options includes the license", () => {
+    const cells = getCells(buildSheet({Licensed: licensed, Unlicensed: servers}, TODAY), "tco");
+    expect(cells.map((cell) => cell?.note?.includes("Includes hypervisor licenses"))).toEqual([true, false]);
   });
 
-  test("mentions no license once it has a price", () => {
-    expect(summarize({...servers, prices: {[LICENSE]: 50}}, cloud)).not.toContain("license");
+  test("has no caveat once the license has a price", () => {
+    expect(summarize(servers)).toContain("before licenses");
+    expect(summarize(licensed)).toContain("including hypervisor licenses.");
+    expect(describeAlternative(buildSheet({Servers: licensed, Cloud: cloud}, TODAY))).not.toContain("license");
   });
 });

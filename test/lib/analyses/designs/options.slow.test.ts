@@ -1,8 +1,8 @@
 import {groups, least, sum} from "d3-array";
-import {csvParse} from "d3-dsv";
 import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
 import {buildDecisionMemo} from "../../../../src/lib/analyses/compare/memo.js";
+import {rankRisks} from "../../../../src/lib/analyses/decision/risks.js";
 import {assessDesign} from "../../../../src/lib/analyses/designs/assessment/assess.js";
 import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
 import {listAllOptions} from "../../../../src/lib/analyses/designs/options/all.js";
@@ -16,15 +16,13 @@ import {
 import {runSteps} from "../../../../src/lib/analyses/designs/steps.js";
 import {approvePlan} from "../../../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
-import {getDisplayCurrency} from "../../../../src/lib/common/text/currency.js";
 import {formatUsd} from "../../../../src/lib/common/text/format.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {parseScenarioQuery} from "../../../../src/lib/inputs/scenario/link.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
+import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {formatLayoutsCsv} from "../../../../src/lib/outputs/layouts.js";
-import {renderLayoutsSvg} from "../../../../src/lib/outputs/layouts-svg.js";
 import {getCatalog} from "../../../sizing-properties/fleets.js";
 import {mutual} from "../../../support/fleet-tables.js";
 import {manufacturer} from "../../../support/geography.js";
@@ -32,7 +30,7 @@ import {catalog} from "../../../support/library.js";
 import {fixedMachineLimit} from "../../../support/machine-limit.js";
 import {LIGHT_NKP} from "../../../support/nkp.js";
 import {inCities} from "../../../support/places.js";
-import {toOption} from "../../../support/priced.js";
+import {buildLayoutSheet, readSlide, sumCsvRows} from "../../../support/sheet.js";
 
 const today = "2026-12-29";
 const compare = (input: ScenarioInput, depth: Depth | "all" = "short") => {
@@ -130,9 +128,11 @@ describe("survivors that share a lost region", () => {
     });
   });
 
-  test("are not offered if a takeover would be too slow", () => {
+  test("are offered with a slow takeover, like any other failover, and say so", () => {
     const far = {...outgrown, regionRtt: {"us-west/eu": 250}};
-    expect(findShared(far)).toBeUndefined();
+    const shared = {...far, ...(findShared(far) ?? expect.unreachable()).changes};
+    const risks = rankRisks(forecastGrowth(shared, getCatalog(shared), today));
+    expect(risks.map(({text}) => text).join(" ")).toContain("250 ms");
   });
 });
 
@@ -205,13 +205,7 @@ describe("1,200 clusters in three regions of AWS", () => {
 
   test("have a memo that requests the TCO on AWS, and takes the price of failover from the table", () => {
     const catalog = getCatalog(input);
-    const memo = buildDecisionMemo(
-      [{letter: "a", name: "", ...toOption(plan(input, catalog)), catalog}],
-      catalog,
-      new Date(today),
-      0,
-      comparison
-    );
+    const memo = buildDecisionMemo(withoutOrder(plan(input, catalog)), catalog, today, comparison);
 
     expect(memo.decision).toContain(formatUsd(getCurrentOption(rows).offer.design.tco));
     expect(memo.decision).toContain("AWS");
@@ -222,23 +216,14 @@ describe("1,200 clusters in three regions of AWS", () => {
   });
 
   test("export tiers that add up to the TCO in the display currency", () => {
-    const euro = getDisplayCurrency({currency: {EUR: 0.92}});
-    const records = csvParse(formatLayoutsCsv(comparison, euro));
+    const sheet = buildLayoutSheet({...input, currency: {EUR: 0.92}}, rows, today);
     const expected = rows.map(({offer}) => Math.round(0.92 * offer.design.tco));
+    const current = expected[rows.findIndex(({isCurrent}) => isCurrent)] ?? 0;
 
-    expect(records.map((record) => Number(record["3-year TCO (EUR)"]))).toEqual(expected);
-    expect(
-      records.map((record) => sum(records.columns, (name) => (name.startsWith("TCO:") ? Number(record[name]) : 0)))
-    ).toEqual(expected);
-    for (const amount of expected)
-      expect(
-        renderLayoutsSvg(comparison, euro, {
-          risk: undefined,
-          excludedCosts: [],
-          missingLicenses: "",
-          hasDepreciation: false
-        })
-      ).toContain(`€${amount.toLocaleString("en-US")}`);
+    expect(sumCsvRows(sheet, /^Summary: 3-year TCO$/)).toEqual(expected);
+    expect(sumCsvRows(sheet, /^3-year TCO by tier: /)).toEqual(expected);
+    expect(sumCsvRows(sheet, /TCO change from this plan/)).toEqual(expected.map((amount) => amount - current));
+    for (const amount of expected) expect(readSlide(sheet)).toContain(`€${amount.toLocaleString("en-US")}`);
   });
 });
 

@@ -1,5 +1,4 @@
 import {describe, expect, test} from "vitest";
-import {buildDecisionMemo, summarizeSelectedPlan} from "../../../../src/lib/analyses/compare/memo.js";
 import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
 import type {Offer} from "../../../../src/lib/analyses/designs/offers/offer.js";
 import {areSavingsExclusive, findWaysToSave} from "../../../../src/lib/analyses/designs/offers/savings.js";
@@ -9,7 +8,9 @@ import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {aws, azure, catalogs, onprem, toOption} from "../../../support/priced.js";
+import {judgeSelection} from "../../../../src/lib/outputs/sheet/verdict.js";
+import {aws, azure, catalogs, onprem} from "../../../support/priced.js";
+import {buildSheet, getCells} from "../../../support/sheet.js";
 
 const TODAY = "2026-12-28";
 const {hetzner} = catalogs;
@@ -128,12 +129,10 @@ describe("a cheaper design that fails in the middle of the forecast", () => {
   });
 
   test("is not presented as a saving in the memo", () => {
-    const candidates = [
-      {letter: "a", name: "", ...toOption(plan(peaking, aws)), catalog: aws},
-      {letter: "b", name: "", ...toOption(plan({...peaking, ...single}, aws)), catalog: aws}
-    ] as const;
-    const {options, fleet} = buildDecisionMemo(candidates, aws, new Date(TODAY));
-    expect(summarizeSelectedPlan(options, fleet, aws)).toContain("Option B cannot support the fleet in June 2027.");
+    const sheet = buildSheet({Automatic: peaking, Single: {...peaking, ...single}}, TODAY);
+    expect(judgeSelection(sheet)).toBeUndefined();
+    expect(getCells(sheet, "tco")[1]).toBeUndefined();
+    expect(getCells(sheet, "shortfalls")[1]?.text).toMatch(/^Cannot be used\..* June 2027/);
   });
 });
 

@@ -16,8 +16,8 @@ import {formatPlanReport} from "../../../../src/lib/outputs/plan-text.js";
 import {formatPaymentsCsv} from "../../../../src/lib/outputs/released/growth-csv.js";
 import {formatDetailedBomCsv} from "../../../../src/lib/outputs/released/plan-file.js";
 import {catalog, operations, pricedCatalog, pricedCatalogs} from "../../../support/library.js";
-import {toOption} from "../../../support/priced.js";
 import {scenario, withServices} from "../../../support/scenarios.js";
+import {buildSheet} from "../../../support/sheet.js";
 import {tries} from "../../../support/tries.js";
 
 const TODAY = "2026-12-21";
@@ -95,12 +95,8 @@ describe("cost summary", () => {
     for (const input of [...fleets, ...fc.sample(scenario, {numRuns: tries(12, 2), seed: 48})]) {
       const priced = books[resolvePriceBookId(input)];
       const planned = plan({...input, horizon: 14}, priced);
-      const decisionMemo = buildDecisionMemo(
-        [{letter: "a", name: "", ...toOption(planned), catalog: priced}],
-        priced,
-        new Date(TODAY)
-      );
-      const forecast = decisionMemo.options[0]?.forecast ?? expect.fail("The memo has no option.");
+      const decisionMemo = buildDecisionMemo(withoutOrder(planned), priced, TODAY);
+      const {forecast} = decisionMemo;
       const money = forecast.money ?? expect.fail("The plan has no prices.");
       const byMonths = sum(forecast.months.slice(0, -1), ({paid}) => sum(Object.values(paid ?? {}), inCents));
       const forLastDay = planned.scenario.priceBook === "onprem" ? inCents(forecast.months.at(-1)?.paid?.purchased) : 0;
@@ -124,10 +120,14 @@ describe("cost summary", () => {
       ]).toEqual([input, first, today, today]);
 
       const headlineFigures = [money.atStart, money.eachMonth, money.tco].map(Math.round);
-      const inMemo = buildDecisionMemoSpreadsheetRows(decisionMemo, "", priced).filter(([name]) =>
-        /^(Upfront.*|Monthly \(OpEx\)|\d+-\w+ TCO), USD$/.test(String(name))
+      const sheet = buildSheet({Plan: {...input, horizon: 14}}, TODAY);
+      const inMemo = buildDecisionMemoSpreadsheetRows(decisionMemo, {sheet});
+      const findAmount = (label: RegExp) =>
+        inMemo.find(([, item, unit]) => unit === "USD" && label.test(String(item)))?.[3];
+      // The sheet has no Upfront row if nothing is paid upfront.
+      expect([findAmount(/^Upfront$/) ?? 0, findAmount(/^Monthly$/), findAmount(/^\d+-\w+ TCO$/)]).toEqual(
+        headlineFigures
       );
-      expect(inMemo.map(([, usd]) => Math.round(Number(usd)))).toEqual(headlineFigures);
       for (const text of [
         formatForecastReport(forecast, priced, {details: true}),
         formatPlanReport(withoutOrder(planned), priced, forecast, {details: true})

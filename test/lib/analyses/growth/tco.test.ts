@@ -5,7 +5,6 @@ import {
   comparePlansOnAllMetrics,
   type NamedPlanToCompare
 } from "../../../../src/lib/analyses/compare/compare.js";
-import {buildDecisionMemo, summarizeSelectedPlan} from "../../../../src/lib/analyses/compare/memo.js";
 import {forecastGrowth, type GrowthForecast} from "../../../../src/lib/analyses/growth/forecast.js";
 import {
   buildCashFlow,
@@ -19,8 +18,10 @@ import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.j
 import {planBom} from "../../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {formatPurchaseOrderCsv} from "../../../../src/lib/outputs/order.js";
+import {judgeSelection} from "../../../../src/lib/outputs/sheet/verdict.js";
 import {operations, pricedCatalogs} from "../../../support/library.js";
 import {toOption} from "../../../support/priced.js";
+import {buildSheet} from "../../../support/sheet.js";
 
 const TODAY = "2026-12-26";
 const catalogs = await pricedCatalogs();
@@ -142,18 +143,14 @@ describe("cost reports", () => {
 
   test("rank the plans in a decision memo by TCO, not by total payments", () => {
     const existing = toCompared(steadyFleet);
-    const withFreeServers = toCompared({...steadyFleet, prices: {"onprem/server-usd": 0}, ownCosts: {staff: 200}});
+    const free: ScenarioInput = {...steadyFleet, prices: {"onprem/server-usd": 0}, ownCosts: {staff: 200}};
+    const withFreeServers = toCompared(free);
     const saving = Math.round(existing.money?.tco ?? 0) - Math.round(withFreeServers.money?.tco ?? 0);
     expect(withFreeServers.money?.total).toBeGreaterThan(existing.money?.total ?? 0);
     expect(saving).toBeGreaterThan(0);
 
-    const inputs = [
-      {...existing, letter: "a"},
-      {...withFreeServers, letter: "b"}
-    ];
-    const {options, fleet} = buildDecisionMemo(inputs, catalogs.onprem, new Date(TODAY));
-    expect(summarizeSelectedPlan(options, fleet, catalogs.onprem)).toContain(
-      `$${saving.toLocaleString("en-US")} lower`
+    expect(judgeSelection(buildSheet({Existing: steadyFleet, Free: free}, TODAY))?.headline).toBe(
+      `Existing costs $${saving.toLocaleString("en-US")} more than Free`
     );
   });
 

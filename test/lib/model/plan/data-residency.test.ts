@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {buildDecisionMemo, summarizeSelectedPlan} from "../../../../src/lib/analyses/compare/memo.js";
+import {buildDecisionMemo} from "../../../../src/lib/analyses/compare/memo.js";
 import {explainWhyLayoutIsRuledOut, planAllLayouts} from "../../../../src/lib/analyses/designs/candidates/layouts.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
@@ -7,8 +7,11 @@ import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {formatPlanHeadline, isInfeasible} from "../../../../src/lib/notices/headline.js";
 import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {formatPlanComparisonSummary} from "../../../../src/lib/outputs/compare.js";
+import {describeAlternative} from "../../../../src/lib/outputs/memo.js";
+import {judgeSelection} from "../../../../src/lib/outputs/sheet/verdict.js";
 import {catalog} from "../../../support/library.js";
 import {onprem as priced, toOption} from "../../../support/priced.js";
+import {buildSheet} from "../../../support/sheet.js";
 
 const regions = [
   {name: "us-east", share: 0.6},
@@ -61,20 +64,20 @@ describe("data residency", () => {
     expect(formatPlanComparisonSummary([a, b], priced)).toMatch(
       /^B has \d+ VMs and costs \$[\d,]+\/month\. A cannot be built as specified: /
     );
-    const {options, fleet} = buildDecisionMemo([a, b], priced, new Date("2026-12-21"));
-    expect(summarizeSelectedPlan(options.toReversed(), fleet, priced)).toMatch(
-      /^Option B is selected: 3 management clusters in 3 regions/
-    );
-    expect(summarizeSelectedPlan(options, fleet, priced)).toMatch(
-      /^A cannot be built as specified: .* Option B can be built: 3 management clusters in 3 regions, with a 3-year TCO of \$[\d,]+ before licenses\./
-    );
+    const today = "2026-12-21";
+    const plans = {A: single, B: {...withResidency, layout: "regional"}} as const;
+    expect(buildDecisionMemo(a.bomPlan, priced, today)).toMatchObject({
+      summary: expect.stringContaining(reason),
+      decision: ""
+    });
+    expect(judgeSelection(buildSheet(plans, today, "B"))).toBeUndefined();
+    expect(describeAlternative(buildSheet(plans, today))).toMatch(/^A cannot be used\. B can, for \$[\d,]+\.$/);
+
     const multi = buildOption("b", {...withResidency, layout: "multi", managementClusters: 2});
     expect(formatPlanComparisonSummary([a, multi], priced)).toMatch(
       /^None of these plans can be built as specified\. A cannot /
     );
-    const neither = buildDecisionMemo([a, multi], priced, new Date("2026-12-21"));
-    expect(summarizeSelectedPlan(neither.options, fleet, priced)).toMatch(
-      /^A cannot .* No other option can be built\./
-    );
+    const neither = buildSheet({A: single, B: {...withResidency, layout: "multi", managementClusters: 2}}, today);
+    expect(judgeSelection(neither)).toBeUndefined();
   });
 });
