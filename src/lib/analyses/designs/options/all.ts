@@ -1,4 +1,4 @@
-// Extends the list of options to "All layouts". Pages load it only on request.
+// Extends the list of options to every layout that Add option offers. Pages load it only on request.
 
 import type {Fleet} from "../candidates/settings.js";
 import {mapInSteps, runPart, type Steps} from "../steps.js";

@@ -1,4 +1,4 @@
-// Lists the designs that only "All layouts" shows: every number of hubs, the guide's layouts and other placements.
+// Lists the designs that only Add option offers: every number of hubs, the guide's layouts and other placements.
 
 import {groups, range, sort} from "d3-array";
 import {isSameData} from "../../../common/engine/memoize-by-value.js";
