@@ -19,7 +19,7 @@ import {analyzeZoneClusterAndRegionOutages} from "../../failure/failure.js";
 import {listManagementShortfalls, MINUTES_PER_DAY, sumRecoveryMinutes} from "../../failure/hardware-wait.js";
 import {losesQuorum} from "../../failure/losses.js";
 import {failureScopeLabels, toRecoveryTime} from "../../failure/messages.js";
-import {countRegionFailoverTargets, listFailoverTargets} from "../../failure/resilience.js";
+import {countRegionFailoverTargets, findSlowestRecovery, listFailoverTargets} from "../../failure/resilience.js";
 import {analyzeUncoveredFailures} from "../../failure/slowest.js";
 
 /** The name of each failure that a plan can be required to survive, for use in a sentence. */
@@ -111,6 +111,10 @@ export function findRecoveryObstacle(plan: Plan, rtoMinutes: number, catalog: Ca
 
     const short = listManagementShortfalls(row.missing, plan);
     if (!short.length || sumRecoveryMinutes(toRecoveryTime(row)) <= rtoMinutes) continue;
+
+    // A restore onto free capacity waits for nothing. If it is too slow, the check of the recovery time says so.
+    const isOnFreeCapacity = row.scope === "region" && !row.hardwareWaitDays;
+    if (isOnFreeCapacity && row.recoveryMinutes.likely <= findSlowestRecovery(plan, catalog).minutes) continue;
 
     const amounts = {vcpu: sum(short, ({vcpu}) => vcpu), memoryGiB: sum(short, ({memoryGiB}) => memoryGiB)};
     const rebuild = !row.hardwareWaitDays && formatDuration(row.recoveryMinutes.likely);
