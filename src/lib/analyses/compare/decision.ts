@@ -22,7 +22,7 @@ import {addMonths, formatForecastDate} from "../../model/base/forecast-dates.js"
 import {formatTcoLabel} from "../../model/cost/cost.js";
 import {describeManagementClusters} from "../../notices/headline.js";
 import type {Offer} from "../designs/offers/offer.js";
-import {findFailover, type Option} from "../designs/options/rows.js";
+import {findFailover, flagOverBudget, type Option} from "../designs/options/rows.js";
 import {type ActionPlanStep, buildActionPlan} from "../growth/actions.js";
 import {roundTcoComponents} from "../growth/annual-cost.js";
 import type {GrowthForecast} from "../growth/forecast.js";
@@ -136,7 +136,8 @@ export function offerFailover(rows: readonly Option[], {money, catalog}: GrowthF
   const row = findFailover(rows);
   if (!row) return undefined;
 
-  const {name, offer, regionFailure, clusterFailure} = row;
+  const {name, regionFailure, clusterFailure} = row;
+  const offer = flagOverBudget(row.offer, catalog);
   const params = {
     name,
     price: offer.price,

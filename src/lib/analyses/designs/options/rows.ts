@@ -147,11 +147,24 @@ export const isLayoutRisk = (id: string): boolean => id in lacksRisk;
 export function findRemedy(id: string, rows: readonly Option[], catalog: Catalog): Offer | undefined {
   const row = pickOffer(rows.filter((each) => each.keepsLevel && lacksRisk[id]?.(each)));
   if (!row) return undefined;
-  if (id !== "hardware-wait" || row.isBest) return {...offerOption(row, catalog), id};
+  if (id !== "hardware-wait" || row.isBest) return {...flagOverBudget(offerOption(row, catalog), catalog), id};
 
   // No requirement rules that wait out, so the recommended design can have it too. This offer is only a comparison.
   const note = upperFirst(formatMessage(catalog, "remedy/avoids", {design: row.name}));
-  return {...row.offer, id, label: formatMessage(catalog, "remedy/compare", {design: row.name}), note};
+  const label = formatMessage(catalog, "remedy/compare", {design: row.name});
+  return {...flagOverBudget(row.offer, catalog), id, label, note};
+}
+
+/** Adds to an offer's prices that its design exceeds a budget, if it does. */
+export function flagOverBudget(offer: Offer, catalog: Catalog): Offer {
+  const miss = offer.design.misses.find(
+    ({requirement, needed}) => (requirement === "budget" || requirement === "totalBudget") && needed !== null
+  );
+  if (!miss) return offer;
+
+  const flag = (price: string) =>
+    formatMessage(catalog, "remedy/over-budget", {price, isTotal: miss.requirement === "totalBudget"});
+  return {...offer, price: flag(offer.price), shortPrice: flag(offer.shortPrice)};
 }
 
 /** Returns a row's offer with a label such as "Switch to 2 hubs in Frankfurt and Dallas". */
