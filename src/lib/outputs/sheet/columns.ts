@@ -59,5 +59,17 @@ export function isComparable(a: Column, b: Column): boolean {
 export function listShortfalls({figures, unsurvived}: Column): string[] {
   const {fault = "", misses = []} = figures?.cost?.design ?? {};
   if (fault) return [`Cannot be used. ${fault}`];
-  return [...(unsurvived ? [`Not sized for the loss of ${unsurvived}`] : []), ...misses.map(({summary}) => summary)];
+  return [...(unsurvived ? [describeMissingReserve(unsurvived, figures)] : []), ...misses.map(({summary}) => summary)];
+}
+
+/** An option can fail over today without a reserve for that failure. Its two cells must not contradict each other. */
+function describeMissingReserve(failure: string, figures: ColumnFigures | undefined): string {
+  const {outlook, hubs = []} = figures ?? {};
+  const failsOver =
+    failure === "a region"
+      ? outlook?.regionFailure.isCovered && hubs.includes(outlook.region)
+      : failure === "a management cluster" && outlook?.clusterFailure.isCovered;
+  return failsOver
+    ? `Keeps no reserve for the loss of ${failure}, so it fails over only while it has unused capacity`
+    : `Not sized for the loss of ${failure}`;
 }

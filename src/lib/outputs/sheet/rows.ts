@@ -185,7 +185,11 @@ const createRegionFailureRow = (sheet: ComparisonSheet): Row => ({
     if (isCovered && isHub && (unmanaged > 0 || level === "region"))
       return {text: "Fails over", tone: "good", note: history};
     if (!unmanaged) return {text: "Others stay managed", note: history};
-    return {text: hubs.length > 1 ? impact : "Management stops", tone: "bad", note: brief};
+    return {
+      text: hubs.length > 1 ? impact : "Management stops",
+      tone: "bad",
+      note: [brief, history].filter(Boolean).join(". ")
+    };
   })
 });
 
