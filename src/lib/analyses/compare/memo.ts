@@ -146,6 +146,10 @@ function summarizePlan(forecast: GrowthForecast, workloadLicensesUsd: number): s
   const currency = getDisplayCurrency(plan.scenario);
   const lacksLicense =
     lacksHypervisorPrice(forecast) || (money?.lacksLicences && lacksPlatformLicensePrice(plan.scenario));
+  const included = nameIncludedLicenses(plan);
+  // Beside licenses that it includes, the summary must say which ones it lacks.
+  const missing =
+    included && money?.missingLicenses ? `before ${money.missingLicenses}` : formatBeforeLicenses(plan.scenario);
   const [tco = 0, licenses = 0] = [money?.tco ?? 0, workloadLicensesUsd].map((usd) => Math.round(usd * currency.rate));
   const format = (amount: number) => formatUsdInCurrency(amount / currency.rate, currency);
 
@@ -156,8 +160,8 @@ function summarizePlan(forecast: GrowthForecast, workloadLicensesUsd: number): s
       place: describePlace(forecast),
       label: money && formatTcoLabel(money.months),
       tco: money && format(tco),
-      included: nameIncludedLicenses(plan),
-      licenses: lacksLicense && formatBeforeLicenses(plan.scenario)
+      included,
+      licenses: lacksLicense && missing
     }),
     licenses > 0 &&
       formatMessage(catalog, "memo-grand-total", {licenses: format(licenses), total: format(tco + licenses)}),
