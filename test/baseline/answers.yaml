@@ -10,86 +10,13 @@
   memo:
     title: Decision memo
     date: 2026-11-22
-    options:
-      - letter: a
-        name: Single
-        money:
-          atStart: 0
-          ownAtStart: 0
-          eachMonth: 105.29
-          lastMonth: 117.73
-          amortizedMonthly: 365.71
-          ownEachMonth: 0
-          allMonths: 4089
-          later: 0
-          total: 4089
-          depreciation: 10114
-          tco: 14203
-          until: 2029-12-01
-          months: 36
-          toClusters: 104
-          servers: 0
-          isOnHosts: true
-          lacksNetwork: false
-          lacksLicences: true
-          missingLicenses: licenses
-          forGrowth: 0
-        actions:
-          - "Now: Reserve 60 vCPU, 240 GiB RAM and 1,200 GiB of disk (covers growth to December 2027). Today's 60 clusters already need this amount"
-          - "By September 2027: Reserve 1 more VM with 8 vCPU, 32 GiB RAM and 150 GiB of disk. Platform worker CPU runs out in April 2028, at 76 workload clusters. That is within the purchase period that starts in December 2027. This order is sized for growth to 86 clusters (December 2028)"
-          - "By December 2028: Confirm that each etcd disk sustains 1,200 IOPS, 500 sequential IOPS and 100 MB/s. The targets are higher for the 104 workload clusters of that purchase period"
-        regionBlastRadius: 1
-        redundancyGap: "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 81 min)."
-        managedAfter:
-          - site
-        losses:
-          site: No outage, but a shortfall of 8 vCPU at full load
-          management-cluster: 60 clusters unmanaged, RTO 81 min; restore from backup
-          region: 60 clusters down; restore from backup
-        lasts: at 1,301 clusters
-        next: Next management cluster
-        obstacle: ""
-      - letter: b
-        name: Several with failover
-        money:
-          atStart: 0
-          ownAtStart: 0
-          eachMonth: 210.58
-          lastMonth: 235.46
-          amortizedMonthly: 731.42
-          ownEachMonth: 0
-          allMonths: 8178
-          later: 0
-          total: 8178
-          depreciation: 20227
-          tco: 28405
-          until: 2029-12-01
-          months: 36
-          toClusters: 104
-          servers: 0
-          isOnHosts: true
-          lacksNetwork: false
-          lacksLicences: true
-          missingLicenses: licenses
-          forGrowth: 0
-        actions:
-          - "Now: Reserve 120 vCPU, 480 GiB RAM and 2,400 GiB of disk (covers growth to December 2027). Today's 60 clusters already need this amount"
-          - "By September 2027: Reserve another 16 vCPU, 64 GiB RAM and 300 GiB of disk (136 vCPU in total). Platform worker CPU runs out in April 2028, at 76 workload clusters. That is within the purchase period that starts in December 2027. This order is sized for growth to 86 clusters (December 2028)"
-          - "By December 2028: Confirm that each etcd disk sustains 1,200 IOPS, 500 sequential IOPS and 100 MB/s. The targets are higher for the 104 workload clusters of that purchase period"
-        regionBlastRadius: 1
-        redundancyGap: ""
-        managedAfter:
-          - site
-          - management-cluster
-        losses:
-          site: No outage, but a shortfall of 16 vCPU at full load
-          management-cluster: 30 clusters unmanaged, RTO 36 min; manual failover
-          region: 60 clusters down; restore from backup
-        lasts: at 1,301 clusters
-        next: Next management cluster
-        obstacle: ""
-    selected: 0
-    fleet: 60 workload clusters with 1,200 machines
+    obstacle: ""
+    summary: "Selected design: one management cluster on Nutanix, with a 3-year TCO of $14,203 before licenses. Today's fleet is 60 workload clusters with 1,200 machines."
+    workloadLicensesUsd: 0
+    actions:
+      - "Now: Reserve 60 vCPU, 240 GiB RAM and 1,200 GiB of disk (covers growth to December 2027). Today's 60 clusters already need this amount"
+      - "By September 2027: Reserve 1 more VM with 8 vCPU, 32 GiB RAM and 150 GiB of disk. Platform worker CPU runs out in April 2028, at 76 workload clusters. That is within the purchase period that starts in December 2027. This order is sized for growth to 86 clusters (December 2028)"
+      - "By December 2028: Confirm that each etcd disk sustains 1,200 IOPS, 500 sequential IOPS and 100 MB/s. The targets are higher for the 104 workload clusters of that purchase period"
     warnings: []
     missesRequirements: false
     warnsOfRisk: false
@@ -281,7 +208,32 @@
     prices:
       - "Price book: on-premises, with Headroom's default prices. Price dates: undated."
       - "Price overrides: Server with two 48-core CPUs: $30,000."
-    recommendation: "Option A is selected: one management cluster on Nutanix, with a 3-year TCO of $14,203 before licenses. Today's fleet is 60 workload clusters with 1,200 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $14,202 higher before licenses. Unlike the selected option, it can recover from the failure of a management cluster without rebuilding its management plane, given enough spare hardware."
+    alternative: Single costs $14,202 less than Several with failover. Several with failover survives the loss of a management cluster.
+  sheet:
+    - Section,Item,Unit,Single,Several with failover
+    - Summary,Description,,,
+    - Summary,Status,,This plan,
+    - Summary,3-year TCO,USD,14203,28405
+    - "Summary,3-year TCO: note,,Excludes licenses,Excludes licenses"
+    - Summary,TCO change from this plan,USD,0,14202
+    - Summary,Hardware,,"9 VMs, 60 vCPU","18 VMs, 120 vCPU"
+    - Summary,If a management cluster fails,,100% unmanaged. Restored from a backup in 81 min,Fails over. The others take over in 36 min
+    - 3-year TCO by tier,Control plane,USD,3832,7663
+    - 3-year TCO by tier,Platform workers,USD,10371,20742
+    - Payments,Monthly,USD,105,211
+    - Payments,"Cash, Dec 2026",USD,105,211
+    - Payments,"Cash, 2027",USD,1276,2552
+    - Payments,"Cash, 2028",USD,1413,2825
+    - Payments,"Cash, Jan–Nov 2029",USD,1295,2590
+    - Payments,Depreciation (not cash),USD,10114,20227
+    - Hardware,Management clusters,,1,2
+    - Hardware,vCPU,,60,120
+    - Hardware,RAM (GiB),,240,480
+    - Hardware,Disk (GiB),,1200,2400
+    - Runway,Can manage,,"1,300 clusters","1,300 clusters"
+    - Runway,Next management cluster,,After December 2029,After December 2029
+    - Requirements and risks,Meets the requirements,,Yes,Yes
+    - Requirements and risks,Blast radius,,100% of the fleet,50% of the fleet
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, management continues with a shortfall of 8 vCPU at full load.
     - No outage, but a shortfall of 8 vCPU at full load
@@ -382,135 +334,14 @@
   memo:
     title: Decision memo
     date: 2026-11-22
-    options:
-      - letter: a
-        name: Centralized
-        money:
-          atStart: 0
-          ownAtStart: 0
-          eachMonth: 2925.6
-          lastMonth: 3744.4
-          amortizedMonthly: 2925.6
-          ownEachMonth: 0
-          allMonths: 121950
-          later: 0
-          total: 121950
-          depreciation: 0
-          tco: 121950
-          until: 2029-12-01
-          months: 36
-          toClusters: 1210
-          servers: 0
-          isOnHosts: false
-          lacksNetwork: false
-          lacksLicences: true
-          missingLicenses: licenses
-          forGrowth: 0
-        actions:
-          - "Now: Launch 3 × m6a.2xlarge and 5 × r6i.2xlarge. This covers the 767 clusters of the first purchase period"
-          - "Now: Install with this plan's controller flags. With the default flags and 1,210 clusters, the core CAPI controller takes 16 minutes to catch up after a restart; its sync period is 10 minutes"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,612 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Repeat the regional requests in every other region. Workers are assumed to have 8 vCPU. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
-          - "By December 2027: Order 3 × r6i.2xlarge to replace 3 × m6a.2xlarge. Control plane memory runs out in May 2028, at 904 workload clusters. That is within the purchase period that starts in December 2027. This order is sized for growth to 920 clusters (June 2028)"
-          - "By June 2028: Order 1 × r6i.2xlarge. Platform worker CPU runs out in October 2028, at 972 workload clusters. That is within the purchase period that starts in June 2028. This order is sized for growth to 1,008 clusters (December 2028)"
-        regionBlastRadius: 1
-        redundancyGap: "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 2.4 h)."
-        managedAfter:
-          - site
-        losses:
-          site: No outage, but a shortfall of 8 vCPU at full load
-          management-cluster: 700 clusters unmanaged, RTO 2.4 h; restore from backup
-          region: 50% down, 50% unmanaged; restored from a backup in 2.4 h
-        lasts: at 1,301 clusters
-        next: Next management cluster
-        obstacle: ""
-      - letter: b
-        name: Regional
-        money:
-          atStart: 0
-          ownAtStart: 0
-          eachMonth: 3386.4
-          lastMonth: 5334.4
-          amortizedMonthly: 3386.4
-          firstPeriod:
-            monthly: 3943.3
-            amortized: 3943.3
-          ownEachMonth: 0
-          allMonths: 173150
-          later: 0
-          total: 173150
-          depreciation: 0
-          tco: 173150
-          until: 2029-12-01
-          months: 36
-          toClusters: 1210
-          servers: 0
-          isOnHosts: false
-          lacksNetwork: false
-          lacksLicences: true
-          missingLicenses: licenses
-          forGrowth: 0
-        actions:
-          - "Now: Launch 6 × m6a.xlarge and 10 × m6a.2xlarge. This covers the 767 clusters of the first purchase period"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,612 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Repeat the regional requests in every other region. Workers are assumed to have 8 vCPU. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
-          - "By June 2027: Order 6 × m6a.2xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in September 2027, at 792 workload clusters. That is within the purchase period that starts in June 2027. This order is sized for growth to 840 clusters (December 2027)"
-          - "By December 2028: Order 2 × m6a.2xlarge. Platform worker memory runs out in January 2029, at 1,018 workload clusters. This order is sized for growth to 1,104 clusters (June 2029)"
-        regionBlastRadius: 0.5
-        redundancyGap: No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters.
-        managedAfter:
-          - site
-          - management-cluster
-          - region
-        losses:
-          site: No outage, but a shortfall of 8 vCPU at full load
-          management-cluster: 350 clusters unmanaged, RTO 64 min; manual failover requires more hardware
-          region: 50% down; the others stay managed, but lack capacity for the rebuilt clusters
-        lasts: at 2,601 clusters
-        next: Next management cluster
-        obstacle: ""
-      - letter: c
-        name: Regional with failover
-        money:
-          atStart: 0
-          ownAtStart: 0
-          eachMonth: 5982.8
-          lastMonth: 7572.2
-          amortizedMonthly: 5982.8
-          ownEachMonth: 0
-          allMonths: 248330
-          later: 0
-          total: 248330
-          depreciation: 0
-          tco: 248330
-          until: 2029-12-01
-          months: 36
-          toClusters: 1210
-          servers: 0
-          isOnHosts: false
-          lacksNetwork: false
-          lacksLicences: true
-          missingLicenses: licenses
-          forGrowth: 0
-        actions:
-          - "Now: Launch 6 × m6a.2xlarge and 10 × r6i.2xlarge. This covers the 767 clusters of the first purchase period"
-          - "Now: Install with this plan's controller flags. With the default flags and 1,210 clusters, the core CAPI controller takes 16 minutes to catch up after a restart; its sync period is 10 minutes"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,612 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Repeat the regional requests in every other region. Workers are assumed to have 8 vCPU. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
-          - "By December 2027: Order 6 × r6i.2xlarge to replace 6 × m6a.2xlarge. Control plane memory runs out in May 2028, at 904 workload clusters. That is within the purchase period that starts in December 2027. This order is sized for growth to 920 clusters (June 2028)"
-          - "By June 2028: Order 2 × r6i.2xlarge. Platform worker CPU runs out in October 2028, at 972 workload clusters. That is within the purchase period that starts in June 2028. This order is sized for growth to 1,008 clusters (December 2028)"
-        regionBlastRadius: 0.5
-        redundancyGap: ""
-        managedAfter:
-          - site
-          - management-cluster
-          - region
-        losses:
-          site: No outage, but a shortfall of 8 vCPU at full load
-          management-cluster: 350 clusters unmanaged, RTO 64 min; manual failover
-          region: 50% down; the other regions can take over
-        lasts: at 1,301 clusters
-        next: Next management cluster
-        obstacle: ""
-    selected: 1
-    fleet: 700 workload clusters with 14,000 machines in 2 regions
+    obstacle: ""
+    summary: "Selected design: 2 management clusters in 2 regions on AWS (on demand), with a 3-year TCO of $173,151. Today's fleet is 700 workload clusters with 14,000 machines in 2 regions."
+    workloadLicensesUsd: 0
+    actions:
+      - "Now: Launch 6 × m6a.xlarge and 10 × m6a.2xlarge. This covers the 767 clusters of the first purchase period"
+      - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,612 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Repeat the regional requests in every other region. Workers are assumed to have 8 vCPU. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+      - "By June 2027: Order 6 × m6a.2xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in September 2027, at 792 workload clusters. That is within the purchase period that starts in June 2027. This order is sized for growth to 840 clusters (December 2027)"
+      - "By December 2028: Order 2 × m6a.2xlarge. Platform worker memory runs out in January 2029, at 1,018 workload clusters. This order is sized for growth to 1,104 clusters (June 2029)"
     warnings: []
     missesRequirements: false
     warnsOfRisk: false
@@ -703,7 +534,38 @@
             isDefault: true
     prices:
       - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices. Price dates: July 2024 to July 2026 (some sources give no date)."
-    recommendation: "Option B is selected: 2 management clusters in 2 regions on AWS (on demand), with a 3-year TCO of $173,151. Today's fleet is 700 workload clusters with 14,000 machines in 2 regions. Option A's 3-year TCO is $51,204 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option A, a region failure affects 100% of the fleet instead of 50%. Option C's 3-year TCO is $75,178 higher. Unlike the selected option, it has failover capacity."
+    alternative: Regional costs $51,204 more than Centralized. It manages every region locally and sends nothing over the WAN. Failover adds $75,178.
+  sheet:
+    - Section,Item,Unit,Centralized,Regional,Regional with failover
+    - Summary,Description,,,,
+    - Summary,Status,,,This plan,
+    - Summary,3-year TCO,USD,121947,173151,248329
+    - "Summary,3-year TCO: note,,Excludes licenses,Excludes licenses,Excludes licenses"
+    - Summary,TCO change from this plan,USD,-51204,0,75178
+    - Summary,Hardware,,"8 VMs, 64 vCPU","14 VMs, 88 vCPU","16 VMs, 128 vCPU"
+    - Summary,Peak WAN traffic,Mbit/s,114,0,0
+    - Summary,Worst round trip,,89 ms,Local,Local
+    - Summary,If us-east-1 fails,,Management stops. Restored in 2.4 h,Others stay managed,Fails over
+    - 3-year TCO by tier,Control plane,USD,40970,63945,86470
+    - 3-year TCO by tier,Platform workers,USD,75152,106587,159241
+    - 3-year TCO by tier,Transfer and other costs,USD,5825,2619,2618
+    - Amortized monthly cost by region,us-east-1,USD,2803,1578,2802
+    - Amortized monthly cost by region,eu-west-1,USD,0,1751,3124
+    - Amortized monthly cost by region,Data transfer,USD,123,57,57
+    - Payments,Monthly,USD,2926,3386,5983
+    - Payments,"Cash, Dec 2026",USD,2925,3941,5982
+    - Payments,"Cash, 2027",USD,35605,52963,72593
+    - Payments,"Cash, 2028",USD,42429,57655,86547
+    - Payments,"Cash, Jan–Nov 2029",USD,40988,58592,83207
+    - Hardware,Management clusters,,1,2,2
+    - Hardware,vCPU,,64,88,128
+    - Hardware,RAM (GiB),,416,352,832
+    - Hardware,Disk (GiB),,1000,1624,2000
+    - Runway,Can manage,,"1,300 clusters","2,600 clusters","1,300 clusters"
+    - Runway,Next management cluster,,After December 2029,After December 2029,After December 2029
+    - Requirements and risks,Meets the requirements,,Yes,Yes,Yes
+    - Requirements and risks,Blast radius,,100% of the fleet,50% of the fleet,50% of the fleet
+    - Requirements and risks,If a management cluster fails,,100% unmanaged. Restored from a backup in 2.4 h,"50% unmanaged. The others take over in 64 min, once hardware is added",Fails over. The others take over in 64 min
   failure:
     - If a management cluster or a region fails, recovery requires more hardware. If a zone fails, management continues with a shortfall of 8 vCPU at full load.
     - No outage, but a shortfall of 8 vCPU at full load
@@ -792,54 +654,17 @@
   memo:
     title: Decision memo
     date: 2026-11-22
-    options:
-      - letter: a
-        name: Single
-        money:
-          atStart: 0
-          ownAtStart: 0
-          eachMonth: 46569
-          lastMonth: 79374
-          amortizedMonthly: 46569
-          firstPeriod:
-            monthly: 50332
-            amortized: 50332
-          ownEachMonth: 0
-          allMonths: 2299900
-          later: 0
-          total: 2299900
-          depreciation: 0
-          tco: 2299900
-          until: 2029-12-01
-          months: 36
-          toClusters: 259
-          servers: 0
-          isOnHosts: false
-          lacksNetwork: false
-          lacksLicences: true
-          missingLicenses: licenses
-          forGrowth: 0
-        actions:
-          - "Now: Launch 3 × Standard_D8s_v5, 5 × Standard_D4s_v5 and 78 × Standard_D16s_v5. This covers the 164 clusters of the first purchase period"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,472 vCPU and 520 public IP addresses (staying within 10 public IP addresses would require 52 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,472 vCPU for your VM family. Workers are assumed to have 8 vCPU. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
-          - "By June 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 164 workload clusters. This order is sized for growth to 180 clusters (December 2027)"
-          - "By December 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 181 workload clusters. This order is sized for growth to 197 clusters (June 2028)"
-          - "By June 2028: Order 9 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2028, at 198 workload clusters. This order is sized for growth to 216 clusters (December 2028)"
-          - "By December 2028: Order 10 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029, at 217 workload clusters. This order is sized for growth to 237 clusters (June 2029)"
-          - "By June 2029: Order 1 × Standard_D4s_v5 and 10 × Standard_D16s_v5, and 3 × Standard_D16s_v5 to replace 3 × Standard_D8s_v5. Hosted control plane node CPU runs out in July 2029, at 238 workload clusters. This order is sized for growth to 259 clusters (December 2029)"
-        regionBlastRadius: 1
-        redundancyGap: No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
-        managedAfter:
-          - site
-        losses:
-          site: No outage, but a shortfall of 372 vCPU at full load
-          management-cluster: 150 clusters down, RTO 1.6 h; restore from backup
-          region: 150 clusters down; restore from backup
-        lasts: at 353 clusters
-        next: Next management cluster
-        obstacle: ""
-    selected: 0
-    fleet: 150 workload clusters with 900 machines
+    obstacle: ""
+    summary: "Selected design: one management cluster on Azure (on demand), with a 3-year TCO of $2,299,919. Today's fleet is 150 workload clusters with 900 machines."
+    workloadLicensesUsd: 0
+    actions:
+      - "Now: Launch 3 × Standard_D8s_v5, 5 × Standard_D4s_v5 and 78 × Standard_D16s_v5. This covers the 164 clusters of the first purchase period"
+      - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,472 vCPU and 520 public IP addresses (staying within 10 public IP addresses would require 52 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,472 vCPU for your VM family. Workers are assumed to have 8 vCPU. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
+      - "By June 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 164 workload clusters. This order is sized for growth to 180 clusters (December 2027)"
+      - "By December 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 181 workload clusters. This order is sized for growth to 197 clusters (June 2028)"
+      - "By June 2028: Order 9 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2028, at 198 workload clusters. This order is sized for growth to 216 clusters (December 2028)"
+      - "By December 2028: Order 10 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029, at 217 workload clusters. This order is sized for growth to 237 clusters (June 2029)"
+      - "By June 2029: Order 1 × Standard_D4s_v5 and 10 × Standard_D16s_v5, and 3 × Standard_D16s_v5 to replace 3 × Standard_D8s_v5. Hosted control plane node CPU runs out in July 2029, at 238 workload clusters. This order is sized for growth to 259 clusters (December 2029)"
     warnings: []
     missesRequirements: false
     warnsOfRisk: false
@@ -850,9 +675,9 @@
       - "Not estimated: workload clusters, licenses, software support and staff."
     risks:
       - No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
-    openIssues:
       - Hosted control planes require 72 dedicated nodes. API load from their operators is not modeled. In a public report on 440 hosted clusters, API servers with 64 GiB ran out of memory.
       - Upgrading all hosted control planes at once starts 2,925 surge pods. The planned nodes can absorb this surge for all 150 control planes on a management cluster.
+    openIssues:
       - Raise the Azure Service Operator memory limit. It ships with 512 MiB, and this plan estimates 404 MiB (up to 806 MiB). The generated controllers/limit-memory.sh raises it once the controller is installed.
       - Provisioning concurrency is unknown for Azure. Creation and upgrade times assume 10 machines at a time.
       - Monitor Argo CD application controller and repo server memory as you add clusters. The BOM budgets 19.3 GiB for Argo CD per management cluster, and the high estimate is 126 GiB. The BOM counts each workload cluster's pods and CRDs, but other objects and repository size are not modeled.
@@ -1033,7 +858,32 @@
             isDefault: true
     prices:
       - "Price book: Azure (eastus2), on demand, with Headroom's default prices. Price dates: August 2023 to June 2026 (some sources give no date)."
-    recommendation: "Selected design: one management cluster on Azure (on demand), with a 3-year TCO of $2,299,919. Today's fleet is 150 workload clusters with 900 machines."
+    alternative: ""
+  sheet:
+    - Section,Item,Unit,Single
+    - Summary,Description,,
+    - Summary,Status,,This plan
+    - Summary,3-year TCO,USD,2299919
+    - "Summary,3-year TCO: note,,Excludes licenses"
+    - Summary,TCO change from this plan,USD,0
+    - Summary,Hardware,,"80 VMs, 1,196 vCPU"
+    - Summary,If a management cluster fails,,100% down. Restored from a backup in 1.6 h
+    - 3-year TCO by tier,Control plane,USD,39192
+    - 3-year TCO by tier,Platform workers,USD,29343
+    - 3-year TCO by tier,Hosted control planes,USD,2231384
+    - Payments,Monthly,USD,46569
+    - Payments,"Cash, Dec 2026",USD,50332
+    - Payments,"Cash, 2027",USD,643758
+    - Payments,"Cash, 2028",USD,768954
+    - Payments,"Cash, Jan–Nov 2029",USD,836875
+    - Hardware,Management clusters,,1
+    - Hardware,vCPU,,1196
+    - Hardware,RAM (GiB),,4784
+    - Hardware,Disk (GiB),,24000
+    - Runway,Can manage,,352 clusters
+    - Runway,Next management cluster,,After December 2029
+    - Requirements and risks,Meets the requirements,,Yes
+    - Requirements and risks,Blast radius,,100% of the fleet
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, management continues with a shortfall of 372 vCPU at full load.
     - No outage, but a shortfall of 372 vCPU at full load
