@@ -148,7 +148,12 @@ describe("the manual's examples", () => {
   // Each row has a page, a command, a pattern that captures figures in the command's output, and the page's wording
   // with a # for each figure.
   test.each<[string, string, RegExp, string]>([
-    ["user-guide", guideFleet, /need 1 management cluster.* (\$\S+) Purchase of 4 /, "on four servers, which cost #."],
+    [
+      "user-guide",
+      guideFleet,
+      /need 1 management cluster.* (\$\S+) Purchase of 4 /,
+      "four servers in Frankfurt, which cost # and"
+    ],
     ["user-guide", guideFleet, /growth to (\d+) clusters/, "to # clusters"],
     ["user-guide", withEvent, /(\$\S+) Purchase of 4 /, "more memory and cost #."],
     ["user-guide", withFailover, /(\$\S+) Purchase of 8 /, "eight servers, which cost #."],

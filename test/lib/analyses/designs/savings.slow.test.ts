@@ -132,7 +132,9 @@ describe("a cheaper design that fails in the middle of the forecast", () => {
     const sheet = buildSheet({Automatic: peaking, Single: {...peaking, ...single}}, TODAY);
     expect(judgeSelection(sheet)).toBeUndefined();
     expect(getCells(sheet, "tco")[1]).toBeUndefined();
-    expect(getCells(sheet, "shortfalls")[1]?.text).toMatch(/^Cannot be used\..* June 2027/);
+    // An option is checked at the peak of each purchase period. Its risk has the exact month.
+    expect(getCells(sheet, "shortfalls")[1]?.text).toMatch(/^Cannot be used\. By July 2027/);
+    expect(getCells(sheet, "risk")[1]?.text).toContain("June 2027");
   });
 });
 

@@ -15,7 +15,8 @@ import {formatPurchaseOrderCsv} from "../../../../src/lib/outputs/order.js";
 import {formatPlanReport} from "../../../../src/lib/outputs/plan-text.js";
 import {formatPaymentsCsv} from "../../../../src/lib/outputs/released/growth-csv.js";
 import {formatDetailedBomCsv} from "../../../../src/lib/outputs/released/plan-file.js";
-import {catalog, operations, pricedCatalog, pricedCatalogs} from "../../../support/library.js";
+import {getCatalog} from "../../../sizing-properties/fleets.js";
+import {catalog, operations, pricedCatalog} from "../../../support/library.js";
 import {scenario, withServices} from "../../../support/scenarios.js";
 import {buildSheet} from "../../../support/sheet.js";
 import {tries} from "../../../support/tries.js";
@@ -89,11 +90,10 @@ describe("cost summary", () => {
     }
   });
 
-  test("shows the same upfront, monthly and TCO amounts in the CSVs, the memo and the terminal", async () => {
+  test("shows the same upfront, monthly and TCO amounts in the CSVs, the memo and the terminal", () => {
     const inCents = (usd: unknown) => Math.round(100 * Number(usd ?? 0));
-    const books = await pricedCatalogs();
     for (const input of [...fleets, ...fc.sample(scenario, {numRuns: tries(12, 2), seed: 48})]) {
-      const priced = books[resolvePriceBookId(input)];
+      const priced = getCatalog(input);
       const planned = plan({...input, horizon: 14}, priced);
       const decisionMemo = buildDecisionMemo(withoutOrder(planned), priced, TODAY);
       const {forecast} = decisionMemo;
