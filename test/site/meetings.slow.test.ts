@@ -2,6 +2,7 @@
 
 import {describe, expect, test} from "vitest";
 import {openFleetTable} from "./browser.js";
+import {TCO_AMOUNTS} from "./sheet.js";
 import {changePage} from "./walk/action.js";
 import {replay} from "./walk/walk.js";
 
@@ -16,7 +17,9 @@ test.each([
   "Bank; machines 10620; clusters 310; check reverse-later",
   "Insurer; answer license=190; check undo; confirm server; check link; check files",
   "Example; clusters 40; answer chargeback=12; check undo; check link; check files",
-  "Bank; method NKP guide; clusters 525; approve"
+  "Bank; method NKP guide; clusters 525; approve",
+  "Bank; add-option AWS (3-year commitment); clusters 500; use-option 2; check undo; check sheet; check link",
+  "Insurer; growth-model linear; keep-option; rename-option 1; check sheet; remove-option 2; check sheet; check files"
 ])("%s", async (script) => {
   await replay(script);
 });
@@ -88,7 +91,7 @@ describe("chosen hardware", () => {
 
 test("the memo keeps each amount on one line", async () => {
   const meeting = await replay("Example; currency CHF 0.85; page Decision memo");
-  const amounts = meeting.find("#options [data-label$=TCO] b");
+  const amounts = meeting.find(TCO_AMOUNTS);
   await amounts.first().waitFor();
   const lines = await amounts.evaluateAll((all) =>
     all.map((amount) => {

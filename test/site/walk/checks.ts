@@ -12,6 +12,7 @@ import {chooseFromFileMenu, exportBom} from "../browser.js";
 import {TODAY} from "../clock.js";
 import type {Action} from "./action.js";
 import {Meeting} from "./meeting.js";
+import {checkSheet} from "./option-actions.js";
 import {compareFigures, hasNoPlan, readParameters, type Screen} from "./screen.js";
 
 export function checkScreen(meeting: Meeting, {keepsFigures, navigates, setsBaseline}: Action): void {
@@ -63,7 +64,7 @@ function describeLostOrder(screen: Screen): string | false {
 /** Describes the first difference in the figures, the baseline or the options, or returns "". */
 function compareWorkbooks(a: Screen, b: Screen): string {
   const [before, after] = [a, b].map((screen) =>
-    [screen.baseline, screen.whatIf, readParameters(screen).get("d.with")].join(" | ")
+    [screen.baseline, screen.whatIf, readParameters(screen).get("d.sheet")].join(" | ")
   );
   return compareFigures(a, b) || (before === after ? "" : `${before} -> ${after}`);
 }
@@ -105,6 +106,8 @@ export const checks: Readonly<Record<string, (meeting: Meeting) => Promise<void>
   },
 
   reverse,
+
+  sheet: checkSheet,
 
   /** A page that has been loaded again has only what the address and the tab kept. */
   async "reverse-later"(meeting) {
@@ -163,7 +166,7 @@ export const checks: Readonly<Record<string, (meeting: Meeting) => Promise<void>
     const silent = Object.keys(leftovers).filter((key) => parameters.has(key) && !leftovers[key]?.test(top));
     if (!silent.length) return;
 
-    for (const key of [...silent, "saved", "p.baseline", "d.with"]) parameters.delete(key);
+    for (const key of [...silent, "saved", "p.baseline", "d.sheet"]) parameters.delete(key);
     const fresh = await lookInNewBrowser(formatAddress(`?${parameters}`));
     const isDistorted = Number(now.figures.tco) > (1 + MAX_DISTORTION) * Number(fresh.figures.tco);
     meeting.report("leftover", isDistorted && `without ${silent}: ${compareFigures(now, fresh)}`);

@@ -1,6 +1,7 @@
 // Defines the steps that change the design, its hardware or its prices.
 
 import {openDrawer} from "../browser.js";
+import {readColumns, readTcos} from "../sheet.js";
 import {type Action, changePage, changeSetting, clickButton, editHardware, pressSegment} from "./action.js";
 
 const SWITCHES = ".tier-table button.switch";
@@ -66,22 +67,20 @@ export const designActions: Readonly<Record<string, Action>> = {
     weight: 2,
     on: "Layouts",
     async list(meeting) {
-      await meeting.reveal("#layouts");
-      return (await meeting.listEnabled('#layouts [aria-label^="Use "]')).map((label) =>
-        label.replace(/^Use |:.*/g, "")
-      );
+      await readColumns(meeting.page);
+      return (await meeting.listEnabled('.sheet [aria-label^="Use "]')).map((label) => label.replace(/^Use /, ""));
     },
     async run(meeting, name) {
-      await meeting.reveal("#layouts");
-      const button = meeting.find(`#layouts [aria-label^="Use ${name}:"]`).first();
-      const row = String(await button.locator("xpath=ancestor::tr").textContent());
-      await button.click();
+      const promised = (await readTcos(meeting.page))[name] ?? "";
+      await meeting.page.getByRole("button", {name: `Use ${name}`, exact: true}).click();
       await meeting.lookAtTop();
       await changePage(meeting.page, "Overview");
       const {tco = 0} = (await meeting.lookAtTop()).figures;
       meeting.report(
         "promise",
-        tco > 0 && !row.includes(tco.toLocaleString("en-US")) && `the TCO is ${tco}, but the row said ${row}`
+        tco > 0 &&
+          !promised.includes(tco.toLocaleString("en-US")) &&
+          `the TCO is ${tco}, but the column said ${promised}`
       );
     }
   },

@@ -10,11 +10,19 @@ import {checkScreen, checks} from "./checks.js";
 import {designActions} from "./design-actions.js";
 import {fleetActions} from "./fleet-actions.js";
 import {Meeting} from "./meeting.js";
+import {optionActions} from "./option-actions.js";
 import {regionActions} from "./region-actions.js";
 import {compareFigures, hasNoPlan} from "./screen.js";
 import {workbookActions} from "./workbook-actions.js";
 
-const actions = {...fleetActions, ...regionActions, ...designActions, ...assumptionActions, ...workbookActions};
+const actions = {
+  ...fleetActions,
+  ...regionActions,
+  ...designActions,
+  ...assumptionActions,
+  ...optionActions,
+  ...workbookActions
+};
 const starts = ["Example", "Bank", "Retailer", "Telco", "Cloud", "Insurer", "Manufacturer"];
 
 /** Takes steps such as "Bank; provider aws; check reverse", and fails on any fault. The first names a reference plan. */
@@ -50,7 +58,13 @@ export function walk(seed: number, length: number): Promise<Meeting> {
     }
 
     await goToPage(meeting, "Overview");
-    for (const step of ["check link", "check files", "check leftovers", `page ${pick(["Cost", "Decision memo"])}`])
+    for (const step of [
+      "check link",
+      "check files",
+      "check leftovers",
+      `page ${pick(["Cost", "Decision memo"])}`,
+      "check sheet"
+    ])
       await take(meeting, step);
   });
 }

@@ -1,6 +1,6 @@
-// Defines the steps that move between pages, or act on the baseline, the options and the undo history.
+// Defines the steps that move between pages, or act on the baseline and the undo history.
 
-import {chooseFromFileMenu, clickInRail} from "../browser.js";
+import {chooseFromFileMenu} from "../browser.js";
 import {type Action, changePage, clickButton} from "./action.js";
 
 const STATE_BUTTON = ".plan-state button:not(.what-if)";
@@ -15,13 +15,6 @@ const travel = (direction: "Back" | "Forward"): Action => ({
 export const workbookActions: Readonly<Record<string, Action>> = {
   pin: {weight: 2, ...clickButton(STATE_BUTTON, "Pin"), keepsFigures: true, setsBaseline: true},
   reset: {weight: 0.5, ...clickButton(STATE_BUTTON, "Reset")},
-  save: {
-    async run(meeting) {
-      await clickInRail(meeting.page, "Save for comparison");
-      await meeting.find(".toast", "decision memo").waitFor();
-    },
-    keepsFigures: true
-  },
   undo: {...clickButton(STATE_BUTTON, "Undo"), skipsUndo: true, setsBaseline: true},
   redo: {
     weight: 8,
