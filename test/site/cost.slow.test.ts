@@ -4,6 +4,7 @@ import {describe, expect, test} from "vitest";
 import {downloadText, enter, expandSections, goTo, openAll, readHeadline, showAll, visit} from "./browser.js";
 import {revealSection, waitUntilStable} from "./rendering.js";
 import {expectRoundedSum} from "./rounding.js";
+import {readSelected, readTcos, useColumn} from "./sheet.js";
 
 const eks =
   "?clusters=90&provider=aws&controlPlaneMachines=0&managedControlPlane=true&discountPercent=12&currency=EUR:0.92";
@@ -73,7 +74,7 @@ describe("the Cost page", () => {
     const {page, problems} = await visit("pages/cost?clusters=60&hosts=new&currency=EUR:0.92");
     const readEnd = async () => amountIn(String(await page.locator("#spending text", {hasText: "TCO"}).textContent()));
     expect(await moneyFigures(page, TCO)).toEqual([await readEnd()]);
-    await page.locator("#books table").waitFor({state: "attached", timeout: 60_000});
+    await page.locator("#books [data-row=tco]").waitFor({state: "attached", timeout: 60_000});
     expect(await page.evaluate(() => scrollY)).toBe(0);
 
     await enter(page, "Workload clusters", "900");
@@ -139,18 +140,19 @@ describe("the Cost page", () => {
       }
       expect((await readTableAmounts(page, "Cost by year")).Total?.at(-1)).toBe(tco);
       await revealSection(page, "books");
-      expect(await page.locator("#books .chosen [data-label$=TCO] b").textContent().then(String).then(amountIn)).toBe(
-        tco
-      );
+      expect(amountIn((await readSelected(page))?.tco ?? "")).toBe(tco);
 
-      // The export has the checked rows, whose cash and remainder add up to their TCO.
-      for (const name of [/^Google Cloud/, /^New servers/]) await page.getByRole("checkbox", {name}).check();
-      const exported = csvParse((await downloadText(page, "Export CSV: servers or cloud")).slice(1));
-      const sumColumns = (row: (typeof exported)[number], pattern: RegExp) =>
-        sum(exported.columns, (column) => (pattern.test(column) ? Number(row[column]) : 0));
-      expect(exported.length).toBe(await page.locator("#books tbody :checked").count());
-      expect(exported.map((row) => row["Runs on"])).toContain("Google Cloud");
-      for (const row of exported) expect(sumColumns(row, /^(Cash|Not paid)/)).toBe(sumColumns(row, /^3-year TCO/));
+      // The export has the columns on screen, whose cash and remainder add up to their TCO.
+      const tcos = await readTcos(page);
+      const exported = csvParse((await downloadText(page, "Export (CSV): Servers or cloud")).slice(1));
+      const sumRows = (name: string, pattern: RegExp) =>
+        sum(exported, (row) => (pattern.test(row.Item ?? "") ? Number(row[name]) : 0));
+      expect(exported.columns.slice(3)).toEqual(Object.keys(tcos));
+      expect(Object.keys(tcos)).toEqual(expect.arrayContaining(["Google Cloud", "New servers"]));
+      for (const [name, shown] of Object.entries(tcos)) {
+        expect(sumRows(name, /^3-year TCO$/), name).toBe(amountIn(shown));
+        expect(sumRows(name, /^(Cash, |Commitments due later|Depreciation)/), name).toBe(amountIn(shown));
+      }
     }
   );
 
@@ -159,12 +161,9 @@ describe("the Cost page", () => {
       "pages/cost?clusters=180&regions=dc1,dc2,eastus&regionProviders=eastus:azure&hybridManagement=hub&provider=vsphere&centraliseMetrics=true&basis=demand&v=12"
     );
     await revealSection(page, "books");
-    const use = page.getByRole("button", {name: "Use: One hub on Azure (3-year commitment)"});
-    const shown = await page
-      .locator("#books tr", {has: use})
-      .locator("[data-label$=TCO] b")
-      .textContent({timeout: 60_000});
-    await use.click();
+    const name = "One hub on Azure (3-year commitment)";
+    const shown = (await readTcos(page))[name];
+    await useColumn(page, name);
     await expect.poll(async () => (await moneyFigures(page, TCO))[0], {timeout: 60_000}).toBe(amountIn(String(shown)));
     expect(problems).toEqual([]);
   }, 150_000);
@@ -179,7 +178,7 @@ describe("the Cost page", () => {
     await goTo(page, "Cost");
     await revealSection(page, "books");
     await page.locator("#books").getByText(breakEven).waitFor({timeout: 60_000});
-    expect(await downloadText(page, "Download SVG: servers or cloud")).toContain(breakEven);
+    expect(await downloadText(page, "Servers or cloud as a slide (SVG)")).toContain(breakEven);
 
     await page.getByRole("link", {name: "Enter your price"}).click();
     await page.getByLabel(/^Hypervisor license per physical core/).fill(price);

@@ -5,8 +5,9 @@ import {inflateRawSync} from "node:zlib";
 import {describe, expect, inject, test} from "vitest";
 import {formatUsd} from "../../src/lib/common/text/format.js";
 import {EARLIER_RELEASE_NOTICE} from "../../src/lib/inputs/scenario/earlier-release.js";
-import {chooseFromFileMenu, expandSections, settingsInAddress, visit} from "./browser.js";
+import {chooseFromFileMenu, expandSections, readClusters, readText, settingsInAddress, visit} from "./browser.js";
 import {reload} from "./page-load.js";
+import {openOptionsDialog, readOptions, useColumn} from "./sheet.js";
 
 describe("a plan from an earlier release", () => {
   test("gets one notice when it opens from a link, and keeps that release's defaults", async () => {
@@ -56,21 +57,26 @@ describe.each(releases)("a browser that used release %s", (release) => {
 
   test("opens a shared memo with its baseline, options and text", async () => {
     const {page, problems} = await visitWithStorage(link);
-    const options = page.getByRole("region", {name: "Options"});
-    const clusters = options.locator("tr", {
-      has: page.getByRole("rowheader", {name: "Workload clusters", exact: true})
-    });
-
-    await expect
-      .poll(() => clusters.locator("td").allTextContents(), slow)
-      .toEqual(["350", expect.stringMatching(/^700 /), expect.stringMatching(/^175 /)]);
+    await expect.poll(() => readOptions(page), slow).toHaveLength(3);
+    expect(await readClusters(page)).toBe(175);
     expect(await page.getByLabel("Rationale").inputValue()).toBe(parameters.get("d.reason"));
     if (parameters.has("d.decision"))
       expect(await page.getByLabel("Decision requested").inputValue()).toBe(parameters.get("d.decision"));
+
+    const others = (await readOptions(page)).filter(({isSelected}) => !isSelected);
+    const sizes = [];
+    for (const {name, heading, tco} of others) {
+      expect(heading).toContain("Has its own fleet");
+      await useColumn(page, name);
+      await expect.poll(() => readText(page, ".key-figures"), slow).toContain(tco);
+      sizes.push(await readClusters(page));
+    }
+    expect(sizes.sort()).toEqual([350, 700]);
+
     // Later releases keep their options in the link alone.
     if ("headroom.saved" in storage) {
-      expect(await page.getByRole("checkbox", {name: "Retail"}).isChecked()).toBe(true);
-      expect(await page.getByRole("button", {name: "Delete Retail"}).count()).toBe(1);
+      const dialog = await openOptionsDialog(page);
+      await expect.poll(() => dialog.getByRole("button", {name: "Delete Retail"}).count()).toBe(1);
     }
     expect(problems).toEqual([]);
   });

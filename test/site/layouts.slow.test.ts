@@ -1,8 +1,9 @@
-import type {Locator} from "playwright-core";
+import {csvParse} from "d3";
 import {describe, expect, test} from "vitest";
 import {downloadText, enter, goTo, readHeadline, visit} from "./browser.js";
 import {waitForPageLoad} from "./page-load.js";
 import {revealAllSections, revealSection, waitForCurrentResults, waitUntilStable} from "./rendering.js";
+import {addOption, readColumns, readSelected, readTcos, SHEET_WAIT, useColumn} from "./sheet.js";
 
 const twoRegions = "clusters=140&provider=aws&regions=us-east-1,eu-west-1";
 
@@ -13,14 +14,14 @@ describe("the Layouts page", () => {
     await waitUntilStable(page);
 
     const sections = await page.locator("main > section[id]").evaluateAll((all) => all.map(({id}) => id));
-    expect(sections).toEqual(["requirements", "layouts", "failures"]);
+    expect(sections).toEqual(["layouts", "requirements", "map", "failures"]);
     expect(await page.locator("#layouts").getByRole("button", {name: "Add regions"}).isVisible()).toBe(true);
     expect(await page.locator("#question-remote").isVisible(), "a fleet in one region").toBe(false);
     expect(await page.locator("#question-outage").count(), "a second RTO field").toBe(0);
     expect(await page.locator("main").textContent()).not.toMatch(/\$|€[\d,]+\.\d/);
 
     const rto = await page.locator("#failures td[data-label=RTO] .number").first().textContent();
-    expect(await page.locator(".layouts .chosen").textContent()).toContain(`in ${rto}`);
+    expect(await page.locator(".sheet [data-row=cluster-failure] .selected").textContent()).toContain(`in ${rto}`);
     await page.getByRole("button", {name: /^Add RTO/}).click();
     expect(await page.locator("#requirements").textContent()).toContain(`${rto} today`);
     expect(problems).toEqual([]);
@@ -29,36 +30,39 @@ describe("the Layouts page", () => {
   test("follows the slider without a worker, and dims the TCO until it is current", async () => {
     const {page} = await visit(`pages/layouts?${twoRegions}`);
     await waitForCurrentResults(page);
-    const row = page.locator("[data-option=region-local]");
+    await readColumns(page);
+    const getCell = (row: string) => page.locator(`.sheet [data-row=${row}] .selected`);
+    const hardware = await getCell("hardware").textContent();
     const readMap = () => page.locator(".map-canvas").textContent();
-    expect(await readMap()).toContain("manages 140");
+    await revealSection(page, "map");
+    await expect.poll(readMap).toContain("manages 140");
 
     await page.evaluate("void (Worker.prototype.postMessage = () => {})");
     await page.getByRole("slider").first().press("End");
     await expect.poll(readMap).not.toContain("manages 140");
-    expect(await row.locator("[data-label$=TCO] > div").getAttribute("aria-busy")).toBe("true");
+    expect(await getCell("hardware").textContent()).not.toBe(hardware);
+    expect(await getCell("hardware").getAttribute("aria-busy")).toBeNull();
+    expect(await page.locator(".sheet [data-row=tco] td:not(.selected, [aria-busy=true])").count()).toBe(0);
   });
 
-  test("prices each number of hubs, exports the rows on screen and applies one", async () => {
+  test("prices each number of hubs, exports the columns on screen and applies one", async () => {
     const {page, problems} = await visit(
       "pages/layouts?clusters=140&provider=aws&regions=us-east-1,eu-west-1,us-west-2"
     );
-    await waitForCurrentResults(page);
-    const cells = page.locator(".layouts [data-label$=TCO] b");
-    const svg = await downloadText(page, "Download SVG");
-    for (const tco of await cells.allTextContents()) expect(svg).toContain(`>${tco}<`);
+    await addOption(page, "2 hubs");
+    await expect.poll(() => readTcos(page), SHEET_WAIT).toHaveProperty(["2 hubs"]);
+    const tcos = await readTcos(page);
+    expect(Object.keys(tcos).length).toBeGreaterThan(3);
 
-    await page.getByRole("button", {name: "All layouts"}).click();
-    const row = page.locator(".layouts tr", {has: page.getByText("2 hubs", {exact: true})});
-    const twoHubs = await row.locator("[data-label$=TCO] b").textContent();
-    expect(await cells.count()).toBeGreaterThan(3);
-    const csv = await downloadText(page, "Export layouts (CSV)");
-    for (const tco of await cells.allTextContents()) expect(csv).toContain(`,${tco.replace(/\D/g, "")},`);
+    const svg = await downloadText(page, "Options as a slide (SVG)");
+    for (const tco of Object.values(tcos)) expect(svg).toContain(`>${tco}<`);
+    const rows = csvParse((await downloadText(page, "Export (CSV): Options")).slice(1));
+    const amounts = Object.entries(tcos).map(([name, tco]) => [name, tco.replace(/\D/g, "")]);
+    expect(rows.find(({Item}) => Item === "3-year TCO")).toMatchObject(Object.fromEntries(amounts));
 
-    await page.getByRole("button", {name: "Use 2 hubs:"}).click();
-    await expect.poll(() => readHeadline(page)).toContain("2 management clusters in 2 regions");
-    await waitForCurrentResults(page);
-    expect(await page.locator(".layouts .chosen [data-label$=TCO] b").textContent()).toBe(twoHubs);
+    await useColumn(page, "2 hubs");
+    await expect.poll(() => readHeadline(page)).toMatch(/^2 hubs costs/);
+    expect(await readSelected(page)).toMatchObject({name: "2 hubs", tco: tcos["2 hubs"]});
     expect(problems).toEqual([]);
   });
 
@@ -68,12 +72,11 @@ describe("the Layouts page", () => {
       await page.getByRole("navigation", {name: "Pages"}).getByRole("link", {name, exact: true}).click();
       await waitForPageLoad(page);
     };
-    await revealSection(page, "layouts");
-    await page.getByRole("button", {name: "Use Regional:"}).click();
-    await expect.poll(() => readHeadline(page)).toMatch(/This plan has 2 management clusters/);
+    await useColumn(page, "Regional");
+    await expect.poll(() => readHeadline(page)).toMatch(/^Regional costs/);
 
     await openPage("Decision memo");
-    await page.locator(".layouts .chosen[data-option=none-local]").waitFor({timeout: 60_000});
+    expect((await readSelected(page))?.name).toBe("Regional");
     await page.getByRole("textbox", {name: "Rationale"}).fill("Smaller blast radius");
     await page.keyboard.press("Tab");
 
@@ -86,9 +89,6 @@ describe("the Layouts page", () => {
 });
 
 describe("requirements on the Layouts page", () => {
-  const readTco = async (row: Locator) =>
-    /\$[\d,]*\d/.exec((await row.locator("[data-label$=TCO]").textContent()) ?? "")?.[0];
-
   test("one click applies the recommended design at the TCO shown, and Undo reverts it", async () => {
     const {page, problems} = await visit("pages/layouts?clusters=900&regions=us,eu");
     await page.locator("#requirements").getByLabel("Survive the loss of").selectOption("management-cluster");
@@ -100,14 +100,12 @@ describe("requirements on the Layouts page", () => {
     await waitForCurrentResults(page);
     expect(await page.locator("#requirements").textContent()).toContain("Misses the RTO of 59 min");
 
-    const recommended = page.locator(".layouts tr", {hasText: "Recommended"});
-    const tco = await readTco(recommended);
-    await recommended.getByRole("button").click();
-    await expect.poll(() => readHeadline(page), {timeout: 90_000}).toMatch(/^Each region manages its own/);
+    const {name = "", tco} = (await readColumns(page)).find(({isRecommended}) => isRecommended) ?? {};
+    await useColumn(page, name);
+    await expect.poll(() => readHeadline(page), SHEET_WAIT).toMatch(new RegExp(`^${name} costs`));
     await waitForCurrentResults(page);
     expect(await page.locator("#requirements").textContent()).not.toContain("Misses");
-    await revealSection(page, "layouts");
-    expect(await readTco(page.locator(".layouts .chosen"))).toBe(tco);
+    expect((await readSelected(page))?.tco).toBe(tco);
 
     await page.getByRole("button", {name: "Undo", exact: true}).first().click();
     await goTo(page, "Overview");
@@ -130,8 +128,7 @@ describe("requirements on the Layouts page", () => {
     await combined.getByRole("button").click();
     await waitForCurrentResults(page);
 
-    await revealSection(page, "layouts");
-    expect(await readTco(page.locator(".layouts .chosen"))).toBe(tco);
+    expect((await readSelected(page))?.tco).toBe(tco);
     expect(await page.locator("#requirements").textContent()).toContain("✓ Met in every month");
     expect(problems).toEqual([]);
   }, 180_000);

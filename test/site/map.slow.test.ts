@@ -16,6 +16,7 @@ import {
   visit
 } from "./browser.js";
 import {getBox, revealAllSections, waitForCurrentResults} from "./rendering.js";
+import {readColumns, readSelected} from "./sheet.js";
 import {findAxeViolations} from "./violations.js";
 
 async function open(input: ScenarioInput, path = "pages/layouts", options: Parameters<typeof visit>[1] = {}) {
@@ -27,8 +28,8 @@ async function open(input: ScenarioInput, path = "pages/layouts", options: Param
 const readMap = (page: Page) => page.locator(".map-canvas").textContent();
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", {name, exact: true});
 const combobox = (page: Page, name: string) => page.getByRole("combobox", {name, exact: true});
-const readTco = (page: Page) => page.locator(".layouts .chosen [data-label$=TCO] b").textContent();
-const toNumber = (text: string | null) => Number(text?.replace(/\D/g, ""));
+const readTco = async (page: Page) => (await readSelected(page))?.tco;
+const toNumber = (text: string | undefined) => Number(text?.replace(/\D/g, ""));
 
 describe("the map", () => {
   test("makes a clicked region a hub, as a what-if with its price that Undo reverts", async () => {
@@ -49,12 +50,13 @@ describe("the map", () => {
     expect(problems).toEqual([]);
   });
 
-  test("shows who takes over, and previews a focused row without changing the plan", async () => {
+  test("shows who takes over, and draws the other layouts, without changing the plan", async () => {
     const {page, problems} = await open({...manufacturer, regionRtt: {"Frankfurt/Chicago": 104}});
     const {href} = new URL(page.url());
-    await page.getByRole("button", {name: /^Use Centralized/}).focus();
-    await expect.poll(() => readMap(page)).toContain("manages 74");
-    expect(await page.locator(".map-canvas [stroke-dasharray] path").count(), "slow links").toBeGreaterThan(0);
+    const index = (await readColumns(page)).findIndex(({name}) => name === "Centralized");
+    const thumbnail = page.locator(".sheet .thumbnail").nth(index);
+    expect(await thumbnail.getAttribute("aria-label")).toMatch(/^Map: \d+ in Frankfurt$/);
+    expect(await thumbnail.locator("[stroke-dasharray]").count(), "slow links").toBeGreaterThan(0);
 
     await combobox(page, "Region").focus();
     await expect.poll(() => readMap(page)).toContain("manages 32");
@@ -74,7 +76,7 @@ describe("the map", () => {
     expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThan(2_000);
     expect((await page.locator("main").innerText()).match(/WAN costs/g)).toHaveLength(1);
 
-    const svg = await downloadText(page, "Download SVG");
+    const svg = await downloadText(page, "Options as a slide (SVG)");
     const [, width = 0, height = 0] = /viewBox="0 0 (\d+) (\d+)"/.exec(svg)?.map(Number) ?? [];
     expect(width / height).toBeCloseTo(16 / 9, 5);
     for (const text of ["Sao Paulo", await readTco(page)]) expect(svg).toContain(`>${text}<`);
@@ -87,7 +89,7 @@ describe("the map", () => {
     await expect.poll(() => readMap(page), {timeout: 60_000}).toContain("var(--x)");
     await waitForCurrentResults(page);
 
-    const svg = await downloadText(page, "Download SVG");
+    const svg = await downloadText(page, "Options as a slide (SVG)");
     expect(svg).toContain(">var(--x)<");
     expect(svg).not.toMatch(/>#[\da-f]{6}<|(fill|stroke)="var/);
   });

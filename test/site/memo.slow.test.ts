@@ -1,19 +1,36 @@
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
+import {parseScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
+import {catalog} from "../support/library.js";
 import {downloadText, enter, goTo, visit} from "./browser.js";
 import {getBox, revealAllSections, waitUntilStable} from "./rendering.js";
+import {
+  computeTco,
+  keepAsOption,
+  openOptionEditor,
+  readColumns,
+  readOptionNames,
+  readOptions,
+  readSelected,
+  readTcos,
+  SHEET_WAIT,
+  useColumn
+} from "./sheet.js";
 
 const rancher =
   "clusters=350&machines=9000&regions=dc1,dc2&platform=rancher&etcdNodes=own&provider=vsphere&objectRetentionDays=396&centraliseMetrics=true";
-const slow = {timeout: 30_000};
 
-const options = (page: Page) => page.getByRole("region", {name: "Options"});
-const optionNames = (page: Page) => options(page).locator("thead b").allTextContents();
-const readRowCells = (page: Page, name: string) =>
-  options(page)
-    .locator("tr", {has: page.getByRole("rowheader", {name, exact: true})})
-    .locator("td")
-    .allTextContents();
+/** Checks that the memo has two options, which have the figures that links with 100 and 200 clusters had. */
+async function expectEarlierOptions(page: Page, version: number): Promise<void> {
+  const computeFor = (clusters: number) =>
+    computeTco(parseScenarioQuery(`clusters=${clusters}&basis=demand&v=${version}`, catalog).input);
+  await expect
+    .poll(() => readOptions(page), SHEET_WAIT)
+    .toMatchObject([
+      {tco: await computeFor(200), isSelected: true},
+      {tco: await computeFor(100), heading: expect.stringContaining("Has its own fleet")}
+    ]);
+}
 
 async function setClusters(page: Page, clusters: number): Promise<void> {
   await page.getByRole("textbox", {name: /^(Workload c|C)lusters$/}).fill(String(clusters));
@@ -26,65 +43,65 @@ async function countSheets(page: Page, format: "A4" | "Letter"): Promise<number>
 }
 
 describe("scenario comparison in the decision memo", () => {
-  test("shows what-if and saved scenarios and their differences from the baseline, without a reload", async () => {
-    const {page, problems} = await visit(`pages/memo?${rancher}&d.layouts=false`);
-    await page.getByRole("heading", {name: "Failure impact"}).waitFor();
-    expect(await options(page).count()).toBe(0);
+  test("keeps a what-if with its own fleet as an option, which is not ranked until it follows the plan", async () => {
+    const {page, problems} = await visit(`pages/memo?${rancher}`);
+    const first = await readSelected(page);
+    expect(await readOptions(page)).toEqual([]);
     expect(await page.locator(".memo-summary").textContent()).toMatch(/^Selected design: 4 management clusters/);
 
     await setClusters(page, 700);
-    await expect.poll(() => optionNames(page), slow).toEqual(["A: 350 clusters", "B: 700 clusters"]);
-    await page.getByRole("button", {name: "Save for comparison"}).click();
-    await page.getByRole("button", {name: "Remove 700 clusters"}).waitFor();
-
-    await setClusters(page, 175);
-    const names = ["A: 350 clusters", "B: 700 clusters", "C: 175 clusters"];
-    await expect.poll(() => optionNames(page), slow).toEqual(names);
-    expect(await readRowCells(page, "Workload clusters")).toEqual(["350", "700 +350 (+100%)", "175 −175 (−50%)"]);
-
-    await page.getByRole("button", {name: "Select option B"}).click();
-    await page.getByText("Option B is selected").waitFor();
+    await keepAsOption(page, "Doubled");
+    await expect.poll(() => readOptions(page), SHEET_WAIT).toHaveLength(2);
+    const [plan, doubled] = await readOptions(page);
+    expect(plan).toMatchObject({tco: first?.tco, change: "", isSelected: false});
+    expect(doubled).toMatchObject({name: "Doubled", heading: expect.stringContaining("Has its own fleet")});
     expect(await page.locator("h1").textContent()).toMatch(/^700\sclusters/);
-    expect(await optionNames(page)).toEqual(names);
+
+    await useColumn(page, plan?.name ?? "");
+    expect(await page.locator("h1").textContent()).toMatch(/^350\sclusters/);
+    expect(await readOptions(page)).toMatchObject([{tco: plan?.tco}, {name: "Doubled", tco: doubled?.tco, change: ""}]);
+
+    await page.getByRole("button", {name: "Follow the plan: Doubled"}).click();
+    await expect
+      .poll(() => readOptions(page), SHEET_WAIT)
+      .toMatchObject([{tco: plan?.tco}, {name: "Doubled", tco: plan?.tco, change: "Same"}]);
     expect(problems).toEqual([]);
   });
 
   test("keeps the user's names when an option is selected, restored or opened in another browser", async () => {
     const {page, problems} = await visit("pages/memo?clusters=100");
     await setClusters(page, 200);
-    await page.getByRole("button", {name: "Save for comparison"}).click();
-    const rename = async (letter: string, name: string, key = "Enter") => {
-      await waitUntilStable(page);
-      await page.getByRole("button", {name: `Rename option ${letter}`}).click();
-      await page.getByRole("textbox", {name: `Name of option ${letter}`}).fill(name);
-      await page.keyboard.press(key);
+    await keepAsOption(page, "Larger");
+    const rename = async (from: string, to: string) => {
+      const dialog = await openOptionEditor(page, from);
+      await dialog.getByRole("textbox", {name: "Name"}).fill(to);
+      await page.keyboard.press("Enter");
+      await dialog.waitFor({state: "detached"});
     };
-    await rename("A", "Today");
-    await rename("B", "<b>R&D</b>; +100%");
-    await rename("B", "Canceled", "Escape");
-    await page.getByRole("button", {name: "Select option A"}).click();
-    await page.getByText("Option A is selected").waitFor();
-    await page.getByRole("button", {name: /^Remove .*R&D/}).click();
-    await page.getByRole("heading", {name: "Failure impact"}).waitFor();
+    const markup = "<b>R&D</b>; +100%";
+    await rename("Single", "Today");
+    await rename("Larger", markup);
+    await useColumn(page, "Today");
+    await (await openOptionEditor(page, markup)).getByRole("button", {name: "Remove option"}).click();
+    await expect.poll(() => readOptionNames(page), SHEET_WAIT).toEqual(["Today"]);
     await page.locator(".toast").getByRole("button", {name: "Undo"}).click();
 
-    const names = ["A: Today", "B: <b>R&D</b>; +100%"];
-    await expect.poll(() => optionNames(page), slow).toEqual(names);
-    expect(await downloadText(page, "Memo (CSV)")).toContain(names[1]);
-    const other = await visit(`pages/memo${await page.evaluate(() => location.search)}`);
-    await expect.poll(() => optionNames(other.page), slow).toEqual(names);
+    const names = [markup, "Today"];
+    await expect.poll(() => readOptionNames(page), SHEET_WAIT).toEqual(names);
+    expect(await downloadText(page, "Memo (CSV)")).toContain(markup);
+    const other = await visit(`pages/memo${await page.evaluate(() => location.search + location.hash)}`);
+    expect(await readOptionNames(other.page)).toEqual(names);
 
-    await rename("B", "");
-    await expect.poll(() => optionNames(page), slow).toEqual(["A: Today", "B: 200 clusters"]);
+    await rename(markup, "");
+    await expect.poll(() => readOptionNames(page), SHEET_WAIT).toEqual([expect.stringMatching(/^Single/), "Today"]);
     expect(problems).toEqual([]);
-  }, 120_000);
+  });
 
   test("restores the options, selection and rationale from an older comparison link", async () => {
     const {page} = await visit(
       "pages/memo?a=clusters=100;basis=demand;v=7&b=clusters=200;basis=demand;v=7&pick=b&reason=Growth"
     );
-    await page.getByText("Option B is selected").waitFor();
-    expect(await optionNames(page)).toEqual(["A: 100 clusters", "B: 200 clusters"]);
+    await expectEarlierOptions(page, 7);
     expect(await page.getByRole("textbox", {name: "Rationale"}).inputValue()).toBe("Growth");
   });
 });
@@ -97,29 +114,27 @@ describe("the layouts", () => {
     const {page, problems} = await visit(`pages/memo?${eks}`, {folded: false});
     await waitUntilStable(page);
     expect(await page.locator("#excluded").textContent()).toContain("$13,140/month");
-    const readTco = (id: string) => page.locator(`.layouts [data-option=${id}] [data-label$=TCO] b`).textContent();
-    const readTcos = () => Promise.all(["none-near", "none-local", "region-near"].map(readTco));
-    const tcos = await readTcos();
-    const added = await page.locator("[data-option=region-near] [data-label$=TCO] small").textContent();
+    const tcos = await readTcos(page);
+    const failover = "2 hubs with failover";
+    const added = (await readColumns(page)).find(({name}) => name === failover)?.change;
     expect(await page.locator("#risks").textContent()).toContain(`${added} in 3-year TCO`);
-    for (const file of ["Memo (CSV)", "Detailed comparison (CSV)"])
-      expect(await downloadText(page, file)).toContain("2 hubs with failover");
+    for (const file of ["Memo (CSV)", "Options (CSV)"]) expect(await downloadText(page, file)).toContain(failover);
 
     await page.getByRole("button", {name: "Add failover"}).click();
-    await page.locator(".chosen[data-option=region-near]").waitFor(slow);
+    await expect.poll(() => readSelected(page), SHEET_WAIT).toMatchObject({name: failover});
     await waitUntilStable(page);
     await page.reload();
     await waitUntilStable(page);
 
-    expect(await readTcos()).toEqual(tcos);
-    expect(await page.locator(".key-figures").textContent()).toContain(tcos[2]);
+    expect(await readTcos(page)).toEqual(tcos);
+    expect(await page.locator(".key-figures").textContent()).toContain(tcos[failover]);
     expect(problems).toEqual([]);
   }, 120_000);
 
   test("do not replace the baseline comparison of an older link", async () => {
     const baseline = encodeURIComponent("clusters=100&basis=demand&v=10");
     const {page} = await visit(`pages/memo?clusters=200&basis=demand&v=10&p.baseline=${baseline}`);
-    await expect.poll(() => optionNames(page), slow).toEqual(["A: 100 clusters", "B: 200 clusters"]);
+    await expectEarlierOptions(page, 10);
   });
 });
 
@@ -141,6 +156,23 @@ describe("the requested decision", () => {
 
     await page.getByRole("button", {name: "Restore the suggested text"}).click();
     expect(await box.inputValue()).toBe(suggestion);
+  });
+
+  test("sets the user's text aside while the plan differs from the one that it was written for", async () => {
+    const {page} = await visit("pages/memo?clusters=300");
+    const box = page.getByRole("textbox", {name: "Decision requested"});
+    const edited = `${await box.inputValue()} Order this week.`;
+    await enter(page, "Decision requested", edited);
+
+    await setClusters(page, 600);
+    await page.getByText("The plan has changed, so the memo does not use your text").waitFor(SHEET_WAIT);
+    await waitUntilStable(page);
+    expect(await box.inputValue()).toContain((await readSelected(page))?.tco);
+    expect(await page.locator(".decision .print-only").textContent()).not.toContain("this week");
+    expect(await downloadText(page, "Memo (CSV)")).not.toContain("this week");
+
+    await setClusters(page, 300);
+    await expect.poll(() => box.inputValue(), SHEET_WAIT).toBe(edited);
   });
 });
 
@@ -182,7 +214,7 @@ describe("printing", () => {
     const isPrinted = async (text: string | RegExp) => (await page.getByText(text).filter({visible: true}).count()) > 0;
     for (const text of ["Decision memo", "Rationale: We accept", "20% per year", "p99 latency"])
       expect(await isPrinted(text), text).toBe(true);
-    expect(await isPrinted(/and \d+ more|Save for comparison/)).toBe(false);
+    expect(await isPrinted(/and \d+ more|Add option|All rows/)).toBe(false);
     expect(await page.locator("button:not(.number), input, select, textarea").filter({visible: true}).count()).toBe(0);
   });
 
@@ -193,7 +225,7 @@ describe("printing", () => {
       await page
         .getByRole("textbox", {name: "Rationale"})
         .fill("We accept the failover risk until the next expansion.");
-      await page.getByText(/^Recommended/).waitFor({timeout: 90_000});
+      await readColumns(page);
       await revealAllSections(page);
       await waitUntilStable(page);
       expect(await page.locator("#assumes li").count()).toBeGreaterThanOrEqual(3);
@@ -207,15 +239,15 @@ describe("printing", () => {
 
   test("an incomplete printout has its warning on the memo's first sheet, and the options fill the width", async () => {
     const {page} = await visit(`pages/memo?${rancher}`);
-    await page.locator(".row-note").waitFor({timeout: 90_000});
+    await readColumns(page);
     await revealAllSections(page);
     await page.addStyleTag({content: "#appendix, #appendix ~ *, .memo ~ * {display: none !important}"});
     await page.locator("#map").evaluate((section) => section.toggleAttribute("data-pending", true));
     expect(await countSheets(page, "Letter")).toBe(1);
 
     await page.emulateMedia({media: "print"});
-    const table = await getBox(page.locator(".layouts table"));
-    const lastCell = await getBox(page.locator(".layouts .chosen > :last-child"));
+    const table = await getBox(page.locator("#options"));
+    const lastCell = await getBox(page.locator(".sheet [data-row=tco] > :last-child"));
     expect(lastCell.x + lastCell.width).toBeCloseTo(table.x + table.width, -1);
   });
 

@@ -11,6 +11,7 @@ import {downloadText, exportBom, openAll, openPools, readText, visit} from "./br
 import {TODAY} from "./clock.js";
 import {open} from "./page-load.js";
 import {revealSection, waitForCurrentResults} from "./rendering.js";
+import {readSelected} from "./sheet.js";
 
 const fleet = "clusters=300&machines=6000&clustersPercent=60&basis=demand";
 const plans = [
@@ -36,7 +37,6 @@ const MONTHLY = "Monthly (OpEx)";
 const AMORTIZED = "Amortized monthly";
 const TCO = "3-year TCO";
 const BUDGET = "P90 budget";
-const CURRENT_LAYOUT = ".layouts .selected [data-label$=TCO] b";
 
 /** Returns the first group of a pattern, with month names shortened to three letters. */
 function read(text: string, pattern: RegExp): string {
@@ -121,8 +121,7 @@ async function readSite(query: string) {
   const cost = `${await text(".cost-figures")}\n${await text(".p90-budget")}`;
 
   await openPage("layouts");
-  await revealSection(page, "layouts");
-  const layout = await text(CURRENT_LAYOUT);
+  const layout = (await readSelected(page))?.tco ?? "";
 
   await openPage("memo");
   const memo = {text: await text("main"), figures: await text(".key-figures"), totals: await readBomTotals(page)};

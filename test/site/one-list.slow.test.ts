@@ -1,6 +1,5 @@
 // Reads the list of options on the two pages that show it, and acts on its advice.
 
-import type {Page} from "playwright-core";
 import {describe, expect, inject, test} from "vitest";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {formatScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
@@ -13,36 +12,22 @@ import {sampleCases} from "../support/tries.js";
 import {goTo, readText, settingsInAddress, visit} from "./browser.js";
 import {open} from "./page-load.js";
 import {revealSection, waitForCurrentResults} from "./rendering.js";
+import {readColumns, readSelected, readTcos, SHEET_WAIT} from "./sheet.js";
 
 const toQuery = (input: ScenarioInput) => formatScenarioQuery(input, catalog);
-
-/** Returns each row's name, labels and TCO, and the sentence beside the best row. */
-async function readList(page: Page): Promise<string[][]> {
-  await page.locator(".layouts .row-note > td > :not([aria-busy=true])").waitFor({timeout: 60_000});
-  return page
-    .locator(".layouts tbody tr")
-    .evaluateAll((rows) =>
-      rows.map((row) =>
-        Array.from(
-          row.querySelectorAll("th b, th .met, [data-label$=TCO] b, td[colspan]"),
-          (cell) => cell.textContent ?? ""
-        )
-      )
-    );
-}
 
 test.each(sampleCases(Object.entries(referenceCases), 5))(
   "the %s has one list on Layouts and in the memo",
   async (_, draw) => {
     const query = toQuery(draw().input);
     const {page, problems} = await visit(`pages/layouts${query}`);
-    const list = await readList(page);
-    expect(list.length).toBeGreaterThan(2);
+    const list = await readColumns(page);
+    expect(list.length).toBeGreaterThan(1);
 
     // Each page must calculate its own list.
     await page.addInitScript(() => sessionStorage.clear());
     await open(page, `${inject("site")}pages/memo${query}`);
-    expect(await readList(page)).toEqual(list);
+    expect(await readColumns(page)).toEqual(list);
     expect(problems).toEqual([]);
   },
   180_000
@@ -51,14 +36,15 @@ test.each(sampleCases(Object.entries(referenceCases), 5))(
 describe("the Mutual plan", () => {
   test("gets the cheapest failover from its memo, and then neither advice nor a label", async () => {
     const {page, problems} = await visit(`pages/memo${toQuery(mutual)}`);
-    const [, , cheapest = []] = await readList(page);
+    const name = "2 hubs with failover";
+    const tco = (await readTcos(page))[name];
     await waitForCurrentResults(page);
     expect(await readText(page, ".memo")).not.toMatch(/Biggest risk|must wait|Waits/);
 
     await page.getByRole("button", {name: "Add failover"}).click();
-    await page.locator(".layouts .selected", {hasText: "2 hubs with failover"}).waitFor();
+    await expect.poll(() => readSelected(page), SHEET_WAIT).toMatchObject({name});
     await waitForCurrentResults(page);
-    expect(await readText(page, ".key-figures")).toContain(cheapest.at(-1));
+    expect(await readText(page, ".key-figures")).toContain(tco);
     expect(await readText(page, ".memo")).not.toMatch(/Headroom recommends|Recommended/);
     expect(problems).toEqual([]);
   });

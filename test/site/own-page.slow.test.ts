@@ -98,7 +98,7 @@ describe("pages added to a fresh clone", () => {
     const {page, problems} = await open("pages/parts.html?clusters=1700&hosts=new&growthPercent=100");
     await enter(page, "Workload clusters", "1800");
     await page.waitForURL(/clusters=1800/);
-    await page.locator(".table.layouts").waitFor();
+    await page.locator(".sheet [data-row=tco]").waitFor();
     await waitForCurrentResults(page);
 
     // This link is sized for today, so the table has a row of servers for growth.

@@ -80,7 +80,7 @@ export async function revealSection(page: Page, id: string): Promise<void> {
 /** Reveals every section that has not been calculated, and scrolls back to the top. */
 export async function revealAllSections(page: Page): Promise<void> {
   await waitForCurrentResults(page);
-  for (const id of await page.locator("[data-pending]").evaluateAll((all) => all.map((section) => section.id)))
+  for (const id of await page.locator("[id][data-pending]").evaluateAll((all) => all.map((section) => section.id)))
     await revealSection(page, id);
   await page.evaluate(() => scrollTo(0, 0));
 }

@@ -8,11 +8,11 @@ import {tempDirForTest} from "../support/temporary.js";
 import {chooseFromFileMenu, enter, goTo, readChanges, readText, settingsInAddress, visit} from "./browser.js";
 import {open, reload} from "./page-load.js";
 import {revealSection, waitForCurrentResults} from "./rendering.js";
+import {addOption, keepAsOption, readOptionNames, readOptions, readTcos, SHEET_WAIT, useColumn} from "./sheet.js";
 
 const expectClusters = (page: Page, count: string) =>
   expect.poll(() => page.getByRole("textbox", {name: "Workload clusters", exact: true}).inputValue()).toBe(count);
 const click = (page: Page, name: string) => page.locator(".rail").getByRole("button", {name}).click();
-const readOptions = (page: Page) => page.locator("#options .option-table thead b").allTextContents();
 
 describe("a tab", () => {
   test("keeps its plan and history through Back, Forward, an anchor and a reload", async () => {
@@ -40,8 +40,7 @@ describe("a tab", () => {
   test("opens a pasted link alone, and Undo returns with the options and the memo's text", async () => {
     const {page} = await visit("pages/memo?clusters=20");
     await enter(page, "Workload clusters", "30");
-    await click(page, "Save for comparison");
-    await expect.poll(() => readOptions(page)).toHaveLength(2);
+    await keepAsOption(page, "Larger");
     await enter(page, "Rationale", "Room to grow");
 
     await open(page, `${inject("site")}pages/memo?clusters=70`);
@@ -49,7 +48,7 @@ describe("a tab", () => {
     expect([await readOptions(page), await page.getByLabel("Rationale").inputValue()]).toEqual([[], ""]);
 
     await click(page, "Undo");
-    await expect.poll(() => readOptions(page)).toEqual(["A: 20 clusters", "B: 30 clusters"]);
+    await expect.poll(() => readOptionNames(page), SHEET_WAIT).toEqual(["Larger", "Single"]);
     expect(await page.getByLabel("Rationale").inputValue()).toBe("Room to grow");
   });
 
@@ -97,36 +96,36 @@ describe("a tab", () => {
     await page.addInitScript(script);
     await reload(page);
     await enter(page, "Workload clusters", "30");
-    await click(page, "Save for comparison");
-    await page.getByText("Saved as an option").waitFor();
+    await keepAsOption(page, "Larger");
     await goTo(page, "Decision memo");
-    await expect.poll(() => readOptions(page)).toEqual(["A: 20 clusters", "B: 30 clusters"]);
+    await expect.poll(() => readOptionNames(page), SHEET_WAIT).toEqual(["Larger", "Single"]);
     expect(problems).toEqual([]);
   });
 });
 
-test("rows checked under Servers or cloud follow the plan into the memo, the file and the web page", async () => {
+test("places that are added as options follow the plan into the memo, the file and the web page", async () => {
   const {page, problems} = await visit("pages/cost?clusters=90&provider=gcp&sizedFor=first-order");
-  const titles = ["Azure (3-year commitment)", "New servers"];
-  await revealSection(page, "books");
-  for (const title of titles) await page.locator(`#books [name="${title}"]`).check();
+  for (const title of ["Azure (3-year commitment)", "New servers"]) await addOption(page, title);
   await enter(page, "Workload clusters", "200");
   await click(page, "Pin as baseline");
   await revealSection(page, "books");
-  const tcos = await page.locator("#books tr:has(:checked) [data-label$=TCO] b").allTextContents();
-  expect(tcos).toHaveLength(2);
+  const tcos = (await readOptions(page)).map(({tco}) => tco).sort();
+  expect(tcos).toHaveLength(3);
 
   await goTo(page, "Decision memo");
-  await page.getByRole("button", {name: "Select option B"}).click();
-  await page.getByText("Option B is selected").waitFor();
-  async function expectTable(shown: Page): Promise<void> {
-    await expect
-      .poll(() => readOptions(shown))
-      .toEqual([expect.stringMatching(/^A: Google Cloud \(on.demand\)$/), `B: ${titles[0]}`, `C: ${titles[1]}`]);
-    for (const tco of tcos) expect(await readText(shown, "#options")).toContain(tco);
+  const names = await readOptionNames(page);
+  expect(names.map((name) => name.replace(/.* on /, "")).sort()).toEqual(["Azure", "Google Cloud", "new servers"]);
+  const azure = names.find((name) => name.endsWith("Azure")) ?? "";
+  await useColumn(page, azure);
+  async function expectSheet(shown: Page): Promise<void> {
+    await expect.poll(() => readOptionNames(shown), SHEET_WAIT).toEqual(names);
+    const options = await readOptions(shown);
+    expect(options.map(({tco}) => tco).sort()).toEqual(tcos);
+    expect(options.find(({isSelected}) => isSelected)?.name).toBe(azure);
   }
-  await expectTable(page);
-  const written = {"Decision requested": "Approve B & order", Rationale: "It costs 5% less"};
+  await expectSheet(page);
+  await waitForCurrentResults(page);
+  const written = {"Decision requested": "Approve Azure & order", Rationale: "It costs 5% less"};
   for (const [name, text] of Object.entries(written)) await enter(page, name, text);
 
   for (const command of ["Save to file", "Save as web page"]) {
@@ -135,16 +134,18 @@ test("rows checked under Servers or cloud follow the plan into the memo, the fil
     await download.saveAs(path);
     const {page: other} = await visit("pages/memo");
     await other.getByLabel("Scenario file").setInputFiles(path);
-    await expectTable(other);
+    await expectSheet(other);
     if (!path.endsWith(".html")) {
       for (const [name, text] of Object.entries(written))
-        expect(await other.getByRole("textbox", {name}).inputValue()).toBe(text);
+        await expect.poll(() => other.getByRole("textbox", {name}).inputValue()).toBe(text);
       continue;
     }
 
     await other.goto(pathToFileURL(path).href);
     await other.locator(".rail").waitFor();
-    await expectTable(other);
+    expect((await other.locator("#options thead strong").allTextContents()).sort()).toEqual(names);
+    expect(await other.locator("#options thead .selected strong").textContent()).toBe(azure);
+    for (const tco of tcos) expect(await readText(other, "#options")).toContain(tco);
   }
   expect(problems).toEqual([]);
 }, 480_000);
@@ -184,15 +185,17 @@ test("a single value under Model uncertainty changes the plan, and its row stays
   await expect.poll(() => readText(page, ".key-figures")).toBe(before);
 });
 
-test("approving an option keeps the baseline that it was compared with", async () => {
+test("approving an option keeps the one that it was compared with", async () => {
   const {page, problems} = await visit("?clusters=20&sizedFor=first-order");
   await enter(page, "Workload clusters", "30");
-  await click(page, "Save for comparison");
-  await page.getByText("Saved as an option").waitFor();
+  await keepAsOption(page, "Larger");
   await page.getByRole("button", {name: "Mark as approved"}).click();
   await page.getByRole("link", {name: /^Approved on/}).waitFor();
   await goTo(page, "Decision memo");
-  await expect.poll(() => readOptions(page)).toEqual(["A: 30 clusters", "B: 20 clusters"]);
+  expect(await readOptions(page)).toMatchObject([
+    {name: "Single", heading: expect.stringContaining("Before approval")},
+    {name: "Larger", heading: expect.stringContaining("Approved"), isSelected: true}
+  ]);
   expect(problems).toEqual([]);
 });
 
@@ -203,8 +206,9 @@ test("a discount returns with its cloud", async () => {
     ["Azure", "12"]
   ]) {
     await revealSection(page, "books");
-    await page.getByRole("button", {name: `Use: ${cloud} (3-year commitment)`}).click();
-    await page.getByText(`Applied: ${cloud}`).waitFor();
+    // A cloud's name has its terms only if the cloud has several columns.
+    const names = Object.keys(await readTcos(page));
+    await useColumn(page, names.find((name) => name === cloud || name === `${cloud} (3-year commitment)`) ?? "");
     await expect.poll(() => settingsInAddress(page).discountPercent).toBe(discount);
   }
   expect(problems).toEqual([]);
@@ -231,7 +235,7 @@ test("an approved commitment is not compared with terms that would ignore it", a
   await page.getByRole("button", {name: "Mark as approved"}).click();
   await page.getByRole("link", {name: /^Approved on/}).waitFor();
   await goTo(page, "Cost");
-  await page.locator("#books table").waitFor();
+  await page.locator("#books [data-row=tco]").waitFor();
   await waitForCurrentResults(page);
   expect(await heading.count()).toBe(0);
 });
