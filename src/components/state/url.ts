@@ -47,7 +47,11 @@ export function readScenarioFromUrl(catalog: Catalog, fallback: ScenarioInput): 
   if (/[?&]s\.latency=/.test(readQuery())) replaceQuery(readQuery().replace(/(?<=[?&])s\.latency=/, "etcdDiskMs="));
 
   const link = readScenario(catalog);
-  const {baseline, sheet, copies, ...compared} = parseComparison(readQuery(), catalog);
+  // Before version 12, the memo compared a what-if with its baseline, which later took a parameter.
+  const isEarlyMemo =
+    link.earlierRelease && link.earlierRelease.version < 12 && /\/memo(\.html)?$/.test(location.pathname);
+  const query = appendQueryParameters(readQuery(), isEarlyMemo ? "d.layouts=false" : "");
+  const {baseline, sheet, copies, ...compared} = parseComparison(query, catalog);
   const problems = [...link.problems, ...compared.problems];
   if (!hasLinkedPlan(readQuery())) return {input: fallback, problems, baseline: fallback, sheet, copies};
 
