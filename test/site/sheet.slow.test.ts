@@ -50,8 +50,8 @@ describe("options", () => {
     const expectPlans = async (facts: ScenarioInput) => {
       const shared = {...plan, ...facts};
       const tcos = {
-        "Centralized on new servers": await computeTco(shared),
-        "Regional on new servers": await computeTco({...shared, layout: "regional"}),
+        Centralized: await computeTco(shared),
+        Regional: await computeTco({...shared, layout: "regional"}),
         "Centralized on AWS": await computeTco({...shared, priceBook: "aws", commitment: "3yr"})
       };
       const read = async () => Object.fromEntries((await readOptions(page)).map(({name, tco}) => [name, tco]));
@@ -117,9 +117,7 @@ describe("options", () => {
     expect(page.url()).not.toContain("d.sheet");
 
     await page.locator(".toast").getByRole("button", {name: "Undo"}).click();
-    await expect
-      .poll(() => readOptionNames(page), SHEET_WAIT)
-      .toEqual(["Centralized on AWS", "Centralized on new servers"]);
+    await expect.poll(() => readOptionNames(page), SHEET_WAIT).toEqual(["Centralized", "Centralized on AWS"]);
     expect(problems).toEqual([]);
   });
 });

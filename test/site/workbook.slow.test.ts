@@ -114,7 +114,7 @@ test("places that are added as options follow the plan into the memo, the file a
 
   await goTo(page, "Decision memo");
   const names = await readOptionNames(page);
-  expect(names.map((name) => name.replace(/.* on /, "")).sort()).toEqual(["Azure", "Google Cloud", "new servers"]);
+  expect(names.flatMap((name) => / on (.*)/.exec(name)?.[1] ?? []).sort()).toEqual(["Azure", "new servers"]);
   const azure = names.find((name) => name.endsWith("Azure")) ?? "";
   await useColumn(page, azure);
   async function expectSheet(shown: Page): Promise<void> {
