@@ -3,6 +3,7 @@
 import {describePlacement} from "../../lib/analyses/designs/headline.js";
 import type {CostNotes} from "../../lib/analyses/queries/designs.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
+import {splitSentences} from "../../lib/common/text/format.js";
 import {describeInfeasibility} from "../../lib/notices/headline.js";
 import {judgeSelection} from "../../lib/outputs/sheet/verdict.js";
 import {dimElementWhenStale, el} from "../dom.js";
@@ -32,16 +33,16 @@ export function renderLayoutsHeading({live, options, sheet}: LayoutsState): HTML
   return dimElementWhenStale(el("span", "", verdict.headline), sheet.input === live.input);
 }
 
-/** Renders what the selected option buys, and any other design that is recommended. */
+/** Renders the design that is recommended instead, or else what the selected option buys. */
 export function renderLayoutsLeadParagraph({live, options, sheet}: LayoutsState): HTMLElement {
   const problem = describeInfeasibility(live.plan, live.catalog);
-  const verdict = sheet && judgeSelection(sheet);
+  const verdict = sheet && !options?.value.advice?.recommendation ? judgeSelection(sheet) : undefined;
   const text = verdict && `${options?.value.advice?.finding ? `${verdict.headline}. ` : ""}${verdict.detail} `;
   return el(
     "span",
     "",
     problem && el("span", "warning", `${problem} `),
-    text && dimElementWhenStale(el("span", "", text), sheet.input === live.input),
+    text && sheet && dimElementWhenStale(el("span", "", text), sheet.input === live.input),
     renderRecommendation(options)
   );
 }
@@ -57,7 +58,10 @@ export function renderLayoutNotes(
     "footnote",
     renderSizedFor(live),
     options &&
-      dimElementWhenStale(el("span", "", `Management plane for ${options.value.scope} `), options.input === live.input),
+      dimElementWhenStale(
+        el("span", "", `Management plane for ${splitSentences(options.value.scope)[0]} `),
+        options.input === live.input
+      ),
     dimElementWhenStale(el("span", "cost-cause", [cause, wan].filter(Boolean).join(" ")), notes?.input === live.input)
   );
 }
