@@ -19,7 +19,7 @@ interface Comparison {
 export type Screen = ReturnType<typeof readScreen> & Comparison;
 
 export function readComparison(address: string): Comparison {
-  const {query} = parseAddress(new URL(address));
+  const {query = ""} = parseAddress(new URL(address));
   const input = query ? parseScenarioQuery(query, catalog).input : initialExampleScenario;
   const {baseline = input} = parseComparison(query, catalog);
   const {clusters, machines} = completeScenario(baseline, catalog);
