@@ -95,7 +95,7 @@ export const workloads = {
 
   Layouts: askAll(async (input, ask) => {
     await ask("requirements", input);
-    for (const depth of ["plan", "required", "short"] as const) await ask("options", input, depth);
+    await ask("options", input, "short");
     await ask("costNotes", input);
     await ask("budgetClusters", input);
   }),

@@ -1,8 +1,7 @@
 // Holds the workbook and its undo history. The inputs write to it, and the page's cells read from it.
 
-import {listChangedCells, toCells} from "../../lib/analyses/compare/sheet/cells.js";
-import {assignPlan, type EditKind, editSheet} from "../../lib/analyses/compare/sheet/edit.js";
-import {identifyPlan, resetSheet} from "../../lib/analyses/compare/sheet/options.js";
+import type {EditKind} from "../../lib/analyses/compare/sheet/edit.js";
+import {resetSheet} from "../../lib/analyses/compare/sheet/options.js";
 import {applyOption, type Sheet, type SheetContext} from "../../lib/analyses/compare/sheet/sheet.js";
 import {formatMemo, type MemoText, NO_MEMO, type Workbook} from "../../lib/analyses/compare/workbook.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
@@ -17,7 +16,7 @@ import {findOverrideProblem} from "../../lib/inputs/scenario/overrides/validate.
 import {validateFieldValue} from "../../lib/inputs/scenario/parse.js";
 import {dropPodsOverride, PODS_OVERRIDE_ID} from "../../lib/inputs/scenario/pods-per-machine.js";
 import {needsGazetteer, needsLookup} from "../../lib/inputs/scenario/region-places.js";
-import {keepPlaces, listRenames} from "../../lib/inputs/scenario/rename-regions.js";
+import {keepPlaces} from "../../lib/inputs/scenario/rename-regions.js";
 import {findResult, omitResult} from "../../lib/inputs/scenario/saved-result.js";
 import {type ScaleTierPreset, scaleTierPresets} from "../../lib/inputs/scenario/scale-tiers.js";
 import {
@@ -33,6 +32,7 @@ import {findKeptValues, keepValues} from "./kept-values.js";
 import type {Locator} from "./locator.js";
 import {type EnteredFleet, ProfileMix} from "./profile-mix.js";
 import {findSetupChanges, keepsPlaces, listNewNames} from "./setup.js";
+import {fileEdit, hasSameCells, identifySheet} from "./sheet-edits.js";
 import {getTodayIsoDate} from "./today.js";
 
 export type {ScenarioChanges};
@@ -89,8 +89,6 @@ const MAX_UNDO_STEPS = 200;
 
 /** Formats a scenario as a URL query. It is memoized because each step of a slider drag formats the same baseline. */
 const formatQueryCached = memoize((input: ScenarioInput, catalog: Catalog) => formatScenarioQuery(input, catalog));
-
-const hasSameCells = (a: ScenarioInput, b: ScenarioInput): boolean => !listChangedCells(toCells(a), toCells(b)).length;
 
 /** Stores the scenario, its baseline, the sheet, the memo's text and the undo history, and notifies listeners when they change. */
 export class ScenarioStore {
@@ -469,32 +467,14 @@ export class ScenarioStore {
     return (
       this.#differ(a.value, b.value) ||
       this.#differ(a.baseline, b.baseline) ||
-      (a.sheet !== b.sheet && this.#identify(a.sheet) !== this.#identify(b.sheet)) ||
+      (a.sheet !== b.sheet &&
+        identifySheet(a.sheet, this.sheetContext) !== identifySheet(b.sheet, this.sheetContext)) ||
       formatMemo(a.memo) !== formatMemo(b.memo)
     );
   }
 
-  /** Returns a key that is equal for a sheet and the same sheet read from a link. */
-  #identify(sheet: Sheet | undefined): string {
-    const options = sheet?.options.map((option) => [
-      option.id,
-      option.name,
-      Object.keys(option.changes).sort(),
-      identifyPlan(applyOption(sheet, option).input, this.sheetContext)
-    ]);
-    return JSON.stringify([options, sheet?.selected, sheet?.baseline]);
-  }
-
-  /** Files an edited scenario in the sheet. The result differs if it has moved to a place with values of its own. */
-  #file(edited: ScenarioInput, kind: EditKind = {}): Pick<Workbook, "value" | "sheet"> {
-    if (!this.sheet) return {value: edited, sheet: undefined};
-
-    const isRename = listNewNames(this.value, edited).length > 0;
-    const renames = isRename ? listRenames(this.value, edited).map(([from, to]) => [from.name, to.name] as const) : [];
-    const sheet = editSheet(this.sheet, edited, this.sheetContext, {...kind, renames});
-    const {input, problem} = applyOption(sheet);
-    if (problem) return {value: edited, sheet: assignPlan(sheet, edited, this.sheetContext)};
-    return {value: hasSameCells(input, edited) ? edited : input, sheet};
+  #file(edited: ScenarioInput, kind?: EditKind): Pick<Workbook, "value" | "sheet"> {
+    return fileEdit(this.#state, edited, this.sheetContext, kind);
   }
 
   #editPlan(parts: Partial<UndoStep> & Pick<Workbook, "value">, message: string): void {

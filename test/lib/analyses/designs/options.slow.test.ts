@@ -81,7 +81,7 @@ describe("the Mutual plan", () => {
 
   test("has the plan first, and labels only once all rows are there", () => {
     expect(listNames(compare(mutual, "plan"))).toEqual(["Centralized"]);
-    const partial = compare(mutual, "required");
+    const partial = compare(mutual, "plan");
     expect(partial.advice).toBeUndefined();
     expect(partial.rows.filter((row) => row.isRecommended || row.isLowestCost)).toEqual([]);
   });

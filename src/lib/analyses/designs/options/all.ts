@@ -13,7 +13,7 @@ import {listNotes} from "./summary.js";
 /** Adds the designs that another one beats, every number of hubs and the guide's layouts to the short list. */
 export function* listAllOptions(fleet: Fleet): Steps<OptionList> {
   const list = yield* runPart(listOptions(fleet), 0, 0.4);
-  const {outcomes} = yield* searchGrid(fleet, false);
+  const {outcomes} = yield* searchGrid(fleet);
   const beaten = mapInSteps(outcomes, (outcome) => toOption(`beaten-${getCell(outcome)}`, outcome, fleet));
   const further = [...(yield* runPart(beaten, 0.4, 0.5)), ...(yield* runPart(listFurtherOptions(fleet), 0.5, 1))];
 
