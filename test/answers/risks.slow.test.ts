@@ -109,8 +109,9 @@ describe("the telco's slide", () => {
 });
 
 test("the memo gives each growth case the payments of `headroom grow`", async () => {
-  const plans = [10, 40, 100].map((growthPercent) => open(riskyCases.saas).change({growthPercent}));
-  const sheet = buildSheet(Object.fromEntries(plans.map(({input}, index) => [`Case ${index}`, input])), plans[0].today);
+  const saas = open(riskyCases.saas);
+  const plans = [10, 40, 100].map((growthPercent) => saas.change({growthPercent}));
+  const sheet = buildSheet(Object.fromEntries(plans.map(({input}, index) => [`Case ${index}`, input])), saas.today);
   const headings = readSheetCsv(sheet).flatMap(({Item}) => (Item?.startsWith("Cash") ? Item : []));
   const cash = sumCsvRows(sheet, /^Payments: Cash/);
 
