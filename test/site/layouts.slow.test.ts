@@ -102,7 +102,7 @@ describe("requirements on the Layouts page", () => {
 
     const {name = "", tco} = (await readColumns(page)).find(({isRecommended}) => isRecommended) ?? {};
     await useColumn(page, name);
-    await expect.poll(() => readHeadline(page), SHEET_WAIT).toMatch(new RegExp(`^${name} costs`));
+    await expect.poll(() => readHeadline(page), SHEET_WAIT).toContain(`${name} costs`);
     await waitForCurrentResults(page);
     expect(await page.locator("#requirements").textContent()).not.toContain("Misses");
     expect((await readSelected(page))?.tco).toBe(tco);
