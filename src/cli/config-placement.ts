@@ -1,17 +1,18 @@
 // Keeps the management clusters, hubs, assignments and provider of a configuration folder when it is generated again,
 // because its clusters may be running.
 
-import {sort} from "d3-array";
-import {openSavedPlan} from "../lib/analyses/legacy/migrate.js";
+import {sort, sum} from "d3-array";
 import {parseAddress} from "../lib/inputs/scenario/address.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
-import {markUnrecorded, parseScenarioQuery} from "../lib/inputs/scenario/link.js";
+import {parseScenarioQuery} from "../lib/inputs/scenario/link.js";
 import {locateRegions} from "../lib/inputs/scenario/locate.js";
-import {isHybridFleet} from "../lib/inputs/scenario/region-providers.js";
+import {getRegionProvider, isHybridFleet} from "../lib/inputs/scenario/region-providers.js";
 import {listRegionNames} from "../lib/inputs/scenario/region-references.js";
 import {hasAutomaticCount} from "../lib/model/fleet/lookahead.js";
 import {type Plan, plan} from "../lib/model/plan/plan.js";
-import {keepPlacement} from "../lib/model/plan/saved-counts.js";
+import type {PreparedScenario} from "../lib/model/plan/prepare.js";
+import {keepPlacement, openSavedPlan} from "../lib/model/plan/saved-counts.js";
+import {toKubernetesSlug} from "../operations/config/context.js";
 import {findOriginAddress} from "../operations/config/files.js";
 import {listProviderFolders} from "../operations/config/folder-scope.js";
 import {targetConfigFilesAtManagementCluster} from "../operations/selected-cluster.js";
@@ -31,7 +32,9 @@ export async function keepFolderPlacement(input: ScenarioInput, call: CliInvocat
 
   const parsed = parseScenarioQuery(query, catalog);
   const former = await withListPrices(locateRegions(parsed.input, call.findPlace, catalog).input, call);
-  const before = openSavedPlan(markUnrecorded({...parsed, input: former.input}, former.catalog), former.catalog);
+  const before = parsed.lostRecord
+    ? keepListedClusters(former, await readVariables(call))
+    : openSavedPlan(former.input, former.catalog);
   const ordered = command.input.classes ? keepOrder(input, listRegionNames(before)) : input;
   const updated = await withListPrices(ordered, call);
 
@@ -49,6 +52,30 @@ export async function keepFolderPlacement(input: ScenarioInput, call: CliInvocat
   return {...ordered, ...minimum, ...kept};
 }
 
+/** Gives a plan the management clusters that a folder's `sites` lists. Folders before 0.9.0 have no other record. */
+function keepListedClusters({input, catalog}: PreparedScenario, variables: string): ScenarioInput {
+  const sites = /^sites=\(([^)]*)\)/m.exec(variables)?.[1] ?? "";
+  const slugs = Array.from(sites.matchAll(/regions\/([^/\s]+)\/mc\d+/g), ([, slug]) => slug);
+  if (!slugs.length) return input;
+
+  // The folder of a hybrid fleet lists only the management clusters of its own provider.
+  const {scenario, management} = plan(input, catalog);
+  const isListed = (name: string) =>
+    !isHybridFleet(scenario) ||
+    getRegionProvider(name, scenario) === readProvider(variables) ||
+    slugs.includes(toKubernetesSlug(name));
+  const count =
+    slugs.length + sum(management.regions, (region) => (isListed(region.name) ? 0 : region.managementClusters));
+  return count === management.clusters ? input : {...input, managementClusters: count};
+}
+
+async function readVariables(call: CliInvocation): Promise<string> {
+  const {directory = "", flag} = findExistingFolder(call);
+  return (await readWithErrorPrefix(flag, () => call.files.readIfPresent(directory, "variables.sh"))) ?? "";
+}
+
+const readProvider = (variables: string): string | undefined => /^provider=(\S+)/m.exec(variables)?.[1];
+
 /** Returns the count of a running plan, if the rules give fewer to a fleet that is no smaller. */
 function findRunningCount(running: Plan, {scenario, management}: Plan): number | undefined {
   const isSmaller = scenario.clusters < running.scenario.clusters || scenario.machines < running.scenario.machines;
@@ -61,11 +88,9 @@ function findRunningCount(running: Plan, {scenario, management}: Plan): number |
  * another provider. Otherwise, it returns `undefined`.
  */
 export async function keepFolderProvider(planned: Plan, call: CliInvocation): Promise<string | undefined> {
-  const {directory, flag} = findExistingFolder(call);
-  if (directory === undefined || !isHybridFleet(planned.scenario)) return undefined;
+  if (findExistingFolder(call).directory === undefined || !isHybridFleet(planned.scenario)) return undefined;
 
-  const variables = await readWithErrorPrefix(flag, () => call.files.readIfPresent(directory, "variables.sh"));
-  const provider = /^provider=(\S+)/m.exec(variables ?? "")?.[1];
+  const provider = readProvider(await readVariables(call));
   const largest = targetConfigFilesAtManagementCluster(planned, planned.selectedClusterId);
   if (provider === largest.scenario.provider) return undefined;
   return listProviderFolders(planned).find((folder) => folder.provider === provider)?.id;

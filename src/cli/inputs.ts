@@ -54,7 +54,7 @@ import {
   followsManifests,
   resizeSavedFleet
 } from "./saved-fleet.js";
-import {applyLegacyCount, openSavedScenario} from "./saved-plan.js";
+import {openSavedScenario} from "./saved-plan.js";
 import {applyScaleTier, findEmbeddedBook, nameScenarioSource, readSavedScenario} from "./saved-scenario.js";
 
 /** Reads the files given to --growth, --cluster and list flags such as --classes, and returns the command's context. */
@@ -230,7 +230,7 @@ export async function buildScenarioFromFlagsAndFiles(call: CliInvocation): Promi
   printUnusedFlags(completeScenario(input, call.catalog), call);
   await printOverrideNotices(input, call);
   await call.checkImport(input);
-  return applyLegacyCount(input, call);
+  return input;
 }
 
 /** Throws if --pool or --instance-families names something unknown, or gives stacked etcd an even number of members. */

@@ -1,16 +1,15 @@
 // Opens a saved plan with its management clusters, and reports what has changed since it was saved.
 
 import {forecastGrowth} from "../lib/analyses/growth/forecast.js";
-import {openSavedPlan, readResult} from "../lib/analyses/legacy/migrate.js";
 import {describeTcoChange, findHardwareChanges} from "../lib/analyses/saved/changes.js";
 import {describeKeptCount, describeLostRecord} from "../lib/analyses/saved/count-notices.js";
 import {getDisplayCurrency} from "../lib/common/text/currency.js";
 import {withPriceBooks} from "../lib/inputs/catalog/catalog-prices.js";
 import {describeEarlierRelease, type EarlierReleaseResults} from "../lib/inputs/scenario/earlier-release.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
-import {markUnrecorded, type ScenarioWithAlternatives} from "../lib/inputs/scenario/link.js";
+import type {ScenarioWithAlternatives} from "../lib/inputs/scenario/link.js";
 import {locateRegions} from "../lib/inputs/scenario/locate.js";
-import {hasSameResult, omitResult} from "../lib/inputs/scenario/saved-result.js";
+import {findResult, hasSameResult, omitResult} from "../lib/inputs/scenario/saved-result.js";
 import {resolvePriceBookIds} from "../lib/inputs/scenario/scenario.js";
 import {planBom} from "../lib/model/plan/bom-plan.js";
 import {type PreparedScenario, prepareScenario, resolveFleetSize} from "../lib/model/plan/prepare.js";
@@ -32,21 +31,24 @@ export async function openSavedScenario(
   const {catalog: tables, files, today} = call;
   const parsed = {...read, input: locateRegions(read.input, call.findPlace, tables).input};
   const log = (message: string) => message && files.log(`${label}: ${message}`);
-  const marked = markUnrecorded({...parsed, input: resolveFleetSize(parsed.input, tables, today)}, tables);
-  if (!marked.saved && !parsed.earlierRelease && !parsed.lostRecord) return parsed.input;
+  const saved = resolveFleetSize(parsed.input, tables, today);
+  if (!saved.saved && !parsed.earlierRelease && !parsed.lostRecord) return parsed.input;
 
   // A price file can be for the provider that a flag selects, so only an unchanged plan is opened with it.
-  const {legacyCount: _, ...settings} = omitResult(parsed.input);
-  const isUnchanged = !changesPlan(settings, marked, call);
-  const catalog = isUnchanged ? await call.loadPricedCatalog(marked) : (await withListPrices(marked, call)).catalog;
-  const result = readResult(marked, catalog);
+  const settings = omitResult(parsed.input);
+  const isUnchanged = !changesPlan(settings, saved, call);
+  const catalog = isUnchanged ? await call.loadPricedCatalog(saved) : (await withListPrices(saved, call)).catalog;
+  const result = findResult(saved, catalog);
   const keepsCount = isUnchanged || !choosesCount(call);
-  const kept = result && findKeptSettings(omitResult(marked), result, catalog);
-  const opened = {...omitResult(marked), ...kept};
+  const kept = result && findKeptSettings(omitResult(saved), result, catalog);
+  const opened = {...omitResult(saved), ...kept};
 
   if (parsed.earlierRelease) log(await describeRelease(opened, parsed.earlierRelease, call));
-  if (keepsCount) log(describeKeptCount(marked, opened));
-  if (keepsCount && parsed.lostRecord) log(describeLostRecord(parsed.lostRecord, opened, catalog));
+  if (keepsCount) log(describeKeptCount(saved, opened));
+  if (keepsCount && parsed.lostRecord) {
+    const lost = describeLostRecord(parsed.lostRecord, opened, catalog);
+    log(lost && parsed.lostRecord.isAbsent ? `${lost} The flag is --management-clusters.` : lost);
+  }
   if (result && isUnchanged) {
     const changes = findHardwareChanges(result, planBom(opened, catalog), catalog);
     for (const sentence of changes?.sentences ?? []) log(sentence);
@@ -63,12 +65,6 @@ export async function openSavedScenario(
   const placed = {...restored, ...keepPlacement(opened, updated.input, updated.catalog)};
   log(describeKeptCount(restored, placed));
   return placed;
-}
-
-/** Gives a scenario with --legacy-count the management clusters that release 0.7.0 chose. */
-export async function applyLegacyCount(input: ScenarioInput, call: CliInvocation): Promise<ScenarioInput> {
-  if (!input.legacyCount) return input;
-  return openSavedPlan(markUnrecorded({input: omitResult(input)}, call.catalog), await call.loadPricedCatalog(input));
 }
 
 function changesPlan(settings: ScenarioInput, saved: ScenarioInput, call: CliInvocation): boolean {

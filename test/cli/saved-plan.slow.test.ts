@@ -84,16 +84,27 @@ describe("a file whose count 0.9.0 kept", () => {
 });
 
 // Release 0.8.0 gave this fleet three management clusters by price. The rules give it one.
-describe("a scenario file from 0.8.0", () => {
-  const files = file(15, {
-    clusters: 2_279,
-    machines: 13_674,
-    provider: "vsphere",
-    hosts: "new",
-    platform: "acm",
-    centraliseMetrics: true,
-    sizedFor: "today"
-  });
+const pricedFleet = {
+  clusters: 2_279,
+  machines: 13_674,
+  provider: "vsphere",
+  hosts: "new",
+  platform: "acm",
+  centraliseMetrics: true,
+  sizedFor: "today"
+};
+
+test("a scenario file from 0.8.0 asks for the number that was built, until a flag gives it", async () => {
+  const open = async (flags: string) =>
+    (await commandLine(`bom --scenario saved.json ${TODAY} ${flags}`, file(15, pricedFleet))).said.join("\n");
+  expect(await open("")).toMatch(/recorded no result\. It now has 1 management cluster\. .* --management-clusters/);
+  expect(await open("--management-clusters 3")).not.toContain("recorded no result");
+});
+
+describe("a plan file from 0.8.0 whose count prices chose", () => {
+  const regions = [{name: "region-1", managementClusters: 3, workloadClusters: 2_279, managedFrom: "region-1"}];
+  const content = {schema: "headroom.plan/2", version: 15, scenario: pricedFleet, management: {clusters: 3, regions}};
+  const files = {"saved.json": JSON.stringify(content)};
   const count = async (flags: string, texts: Record<string, string> = files) => {
     const {output, said} = await commandLine(`plan --scenario saved.json --format json ${TODAY} ${flags}`, texts);
     return {count: JSON.parse(output).management.clusters, said: said.join("\n"), output};

@@ -1,6 +1,7 @@
 // Checks that nothing that runs moves: plans from releases 0.10.0 and later, and new ones after the anchors or places change.
 
 import {readFileSync} from "node:fs";
+import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
 import {readDataFile} from "../../src/data/read-data.js";
 import {createFleet} from "../../src/lib/analyses/designs/candidates/settings.js";
@@ -8,7 +9,6 @@ import {listPlacementOffers} from "../../src/lib/analyses/designs/offers/placeme
 import {runSteps} from "../../src/lib/analyses/designs/steps.js";
 import {approvePlan} from "../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
-import {openSavedPlan} from "../../src/lib/analyses/legacy/migrate.js";
 import {memoize} from "../../src/lib/common/engine/memoize.js";
 import {listLoadedPriceBooks, withPriceBooks} from "../../src/lib/inputs/catalog/catalog-prices.js";
 import {loadCatalog} from "../../src/lib/inputs/catalog/load.js";
@@ -17,13 +17,13 @@ import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {parseScenarioFile} from "../../src/lib/inputs/scenario/file.js";
 import {
   formatScenarioQuery,
-  markUnrecorded,
   parseScenarioQuery,
   type ScenarioWithAlternatives
 } from "../../src/lib/inputs/scenario/link.js";
 import {listRegionsAcrossEnvironments} from "../../src/lib/model/placement/placement.js";
 import {type Plan, plan} from "../../src/lib/model/plan/plan.js";
 import {prepareScenario} from "../../src/lib/model/plan/prepare.js";
+import {openSavedPlan} from "../../src/lib/model/plan/saved-counts.js";
 import {getCatalog} from "../sizing-properties/fleets.js";
 import {commandLine} from "../support/cli-files.js";
 import {catalog} from "../support/library.js";
@@ -64,7 +64,7 @@ const reverse = memoize((priced: Catalog) => withPriceBooks(reversed, listLoaded
 
 function listRegions(parsed: ScenarioWithAlternatives, today = TODAY, priced = getCatalog(parsed.input)): Region[] {
   const {catalog: dated} = prepareScenario(parsed.input, priced, today);
-  const opened = openSavedPlan(markUnrecorded({...parsed, input: locate(parsed.input)}, dated), dated);
+  const opened = openSavedPlan(locate(parsed.input), dated);
   return listRegionsAcrossEnvironments(plan(opened, dated).management).map((region) => [
     region.name,
     region.managementClusters,
@@ -75,6 +75,15 @@ function listRegions(parsed: ScenarioWithAlternatives, today = TODAY, priced = g
 
 const parse = (file: object) => parseScenarioFile(JSON.stringify(file), catalog);
 const toLink = (input: ScenarioInput) => parseScenarioQuery(formatScenarioQuery(input, catalog), catalog);
+
+/** Opens the `scenario` of plan JSON on its own. It has no record, so the user enters the count that was built. */
+function listUnrecordedRegions(scenario: object, built: readonly Region[]): Region[] {
+  const count = (regions: readonly Region[]) => sum(regions, ([, managementClusters]) => managementClusters);
+  const opened = listRegions(parse(scenario));
+  return count(opened) === count(built)
+    ? opened
+    : listRegions(parse({...scenario, minManagementClusters: count(built)}));
+}
 
 describe("a plan from release 0.10.0", () => {
   test.each(plans)("keeps its hubs and assignments: $flags", ({link, file, regions}) => {
@@ -87,7 +96,7 @@ describe("a plan from release 0.10.0", () => {
   });
 
   test.each(plans)("keeps them as the scenario of a plan: $flags", ({scenario = {}, regions}) => {
-    expect(listRegions(parse(scenario))).toEqual(regions);
+    expect(listUnrecordedRegions(scenario, regions)).toEqual(regions);
   });
 
   test.each(plans)("keeps them in an approval or a lock: $flags", (saved) => {
@@ -122,8 +131,9 @@ const laterPlans = ["0.11.0", "0.12.0"].flatMap((release) => readPlans(release).
 
 describe.each(laterPlans)("a plan from release $release: $flags", (saved) => {
   test("keeps its hubs and assignments as a link, a file or a plan's scenario", () => {
-    const stored = [parseScenarioQuery(saved.link, catalog), parse(saved.file), parse(saved.scenario ?? {})];
+    const stored = [parseScenarioQuery(saved.link, catalog), parse(saved.file)];
     for (const parsed of stored) expect(listRegions(parsed)).toEqual(saved.regions);
+    expect(listUnrecordedRegions(saved.scenario ?? {}, saved.regions)).toEqual(saved.regions);
     expect(listRegions(parse(saved.file), "2028-01-04")).toEqual(saved.regions);
   });
 

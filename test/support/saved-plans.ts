@@ -1,14 +1,14 @@
 // Opens and saves plans as the site and the CLI do.
 
 import {forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
-import {openSavedPlan} from "../../src/lib/analyses/legacy/migrate.js";
 import {recordResult} from "../../src/lib/analyses/saved/record.js";
 import type {Catalog} from "../../src/lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
-import {markUnrecorded, type ScenarioWithAlternatives} from "../../src/lib/inputs/scenario/link.js";
+import type {ScenarioWithAlternatives} from "../../src/lib/inputs/scenario/link.js";
 import {attachResult} from "../../src/lib/inputs/scenario/saved-result.js";
 import {withExplicitStartDate} from "../../src/lib/model/fleet/projection.js";
 import {prepareScenario} from "../../src/lib/model/plan/prepare.js";
+import {openSavedPlan} from "../../src/lib/model/plan/saved-counts.js";
 import {getCatalog} from "../sizing-properties/fleets.js";
 
 export const SAVED_ON = "2027-01-12";
@@ -19,7 +19,7 @@ export function openParsed(
   priced: Catalog = getCatalog(parsed.input)
 ): ScenarioInput {
   const {catalog} = prepareScenario(parsed.input, priced, SAVED_ON);
-  return openSavedPlan(markUnrecorded(parsed, catalog), catalog);
+  return openSavedPlan(parsed.input, catalog);
 }
 
 /** Returns a scenario with its start month and its result. */

@@ -5,7 +5,7 @@ import {formatOptions, parseComparison} from "../../lib/analyses/compare/workboo
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {SavedScenario, SavedScenarios} from "../../lib/inputs/scenario/file.js";
 import {parseSavedScenarios, serializeSavedScenarios} from "../../lib/inputs/scenario/file.js";
-import {formatSettingsQuery, markUnrecorded, parseSavedScenarioQuery} from "../../lib/inputs/scenario/link.js";
+import {formatSettingsQuery, parseSavedScenarioQuery} from "../../lib/inputs/scenario/link.js";
 import {readBrowserStorage, writeBrowserStorage} from "../state/browser-storage.js";
 import {isSamePlan} from "../state/options.js";
 
@@ -54,5 +54,5 @@ const readLastOptions = (catalog: Catalog): readonly SavedOption[] =>
 
 function parseOption(query: string, catalog: Catalog): SavedOption {
   const parsed = parseSavedScenarioQuery(query, catalog);
-  return {input: markUnrecorded(parsed, catalog), name: "", readings: parsed.readings ?? []};
+  return {input: parsed.input, name: "", readings: parsed.readings ?? []};
 }

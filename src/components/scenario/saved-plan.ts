@@ -7,7 +7,7 @@ import {getDisplayCurrency} from "../../lib/common/text/currency.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {describeEarlierRelease, type EarlierReleaseResults} from "../../lib/inputs/scenario/earlier-release.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
-import {markUnrecorded, type ScenarioWithAlternatives} from "../../lib/inputs/scenario/link.js";
+import type {ScenarioWithAlternatives} from "../../lib/inputs/scenario/link.js";
 import type {UnsealedResult} from "../../lib/inputs/scenario/saved-result.js";
 import {resolveFleetSize} from "../../lib/model/plan/prepare.js";
 import {readQuery} from "../state/address.js";
@@ -55,7 +55,7 @@ export async function loadPlan(
   show: ShowNotice
 ): Promise<string[]> {
   const {catalog} = store;
-  const saved = markUnrecorded({...parsed, input: resolveFleetSize(parsed.input, catalog, getTodayIsoDate())}, catalog);
+  const saved = resolveFleetSize(parsed.input, catalog, getTodayIsoDate());
   const {baseline, options, problems} = parseComparison(parsed.comparison ?? "", catalog);
   const open = (plan: ScenarioInput) => openPlan(plan, catalog).catch(() => ({input: plan, result: undefined}));
   const {input, result} = await open(saved);

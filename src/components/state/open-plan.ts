@@ -14,15 +14,11 @@ export interface OpenedPlan {
   readonly result: UnsealedResult | undefined;
 }
 
-/** Opens a scenario from `markUnrecorded()`. The code for older plans loads only if it is one. */
 export async function openPlan(read: ScenarioInput, tables: Catalog): Promise<OpenedPlan> {
   const saved = await locateScenario(read, tables);
-  const record = findResult(saved, tables);
-  if (!record) return {input: omitAutomaticStart(omitResult(saved), tables), result: undefined};
+  const result = findResult(saved, tables);
+  if (!result) return {input: omitAutomaticStart(omitResult(saved), tables), result: undefined};
 
   const catalog = await loadCatalogWithPrices(tables, saved);
-  const result = record.version
-    ? (await import("../../lib/analyses/legacy/migrate.js")).readResult(saved, catalog)
-    : record;
   return {input: keepClusters(omitAutomaticStart(saved, tables), result, catalog), result};
 }

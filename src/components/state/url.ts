@@ -15,7 +15,6 @@ import {
   appendQueryParameters,
   extractPageSpecificQueryParams,
   formatScenarioQuery,
-  markUnrecorded,
   type ParsedScenarioQuery,
   parseScenarioQuery
 } from "../../lib/inputs/scenario/link.js";
@@ -44,8 +43,7 @@ export function readScenarioFromUrl(catalog: Catalog, fallback: ScenarioInput): 
 
   // Before version 15, milestones did not set the fleet size of a link.
   const isSized = link.earlierRelease && link.earlierRelease.version < 15;
-  const sized = isSized ? link.input : resolveFleetSize(link.input, catalog, getTodayIsoDate());
-  const input = markUnrecorded({...link, input: sized}, catalog);
+  const input = isSized ? link.input : resolveFleetSize(link.input, catalog, getTodayIsoDate());
   return {...link, input, baseline: baseline ?? input, options, problems};
 }
 

@@ -29,16 +29,15 @@ export function parseScenario(source: RowSource, content: unknown): ScenarioInpu
 /** Validates a scenario or a plan, and returns its settings with the management clusters that it was saved with. */
 export function readSettings(source: RowSource, content: unknown): ScenarioInput {
   const parsed = parseContent(content, source.catalog);
-  if (!parsed.input.saved && !parsed.earlierRelease) return parsed.input;
+  if (!parsed.input.saved) return parsed.input;
 
   const {managementClusters, minManagementClusters, lockedCounts, placement, keptPlacement} = openScenario(
     source,
     parsed,
     {}
   ).input;
-  const {legacyCount: _, ...settings} = omitResult(parsed.input);
   return {
-    ...settings,
+    ...omitResult(parsed.input),
     ...(managementClusters && {managementClusters}),
     ...(minManagementClusters && {minManagementClusters}),
     ...(lockedCounts && {lockedCounts}),

@@ -8,7 +8,6 @@ import {buildDesignReport} from "../analyses/designs/report.js";
 import {runSteps} from "../analyses/designs/steps.js";
 import {forecastGrowth} from "../analyses/growth/forecast.js";
 import {listSpending, type SpendingRow} from "../analyses/growth/spending.js";
-import {openSavedPlan} from "../analyses/legacy/migrate.js";
 import {type LinkRow, type RegionRow, toLinkRows, toRegionRows} from "../analyses/regions/rows.js";
 import {MAX_SWEEP_SCENARIOS} from "../analyses/sweep/grid.js";
 import {parsePartialDate} from "../common/text/dates.js";
@@ -21,7 +20,7 @@ import {parseScenarioObject, validateScenario} from "../inputs/scenario/file.js"
 import {withVersion} from "../inputs/scenario/file-version.js";
 import {separateResize} from "../inputs/scenario/fleet/overruled-rows.js";
 import {hasRegionalProfiles} from "../inputs/scenario/fleet/profiles.js";
-import {markUnrecorded, type ScenarioWithAlternatives} from "../inputs/scenario/link.js";
+import type {ScenarioWithAlternatives} from "../inputs/scenario/link.js";
 import {locateRegions} from "../inputs/scenario/locate.js";
 import {mergeSettings} from "../inputs/scenario/machine-ratio.js";
 import {resizeRegionList} from "../inputs/scenario/resize-regions.js";
@@ -30,6 +29,7 @@ import {type FieldValidationError, formatFieldValidationError} from "../inputs/s
 import {expandShortForms, keepLastSpelling} from "../inputs/scenario/short-forms.js";
 import {planBom} from "../model/plan/bom-plan.js";
 import {type PreparedScenario, prepareScenario} from "../model/plan/prepare.js";
+import {openSavedPlan} from "../model/plan/saved-counts.js";
 import {
   type BomRow,
   type DesignRow,
@@ -251,7 +251,7 @@ export function openScenario(
 
   const priced = source.getPricedCatalog(located);
   const {input, catalog} = prepareScenario(located, priced, resolveToday(source, options));
-  return {input: openSavedPlan(markUnrecorded({...parsed, input}, catalog), catalog), catalog};
+  return {input: openSavedPlan(input, catalog), catalog};
 }
 
 export function resolveToday({getToday}: RowSource, {today = getToday()}: DateOptions): string {

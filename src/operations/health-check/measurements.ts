@@ -5,7 +5,6 @@ import {formatMessage} from "../../lib/inputs/catalog/messages.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {parseScenarioFile} from "../../lib/inputs/scenario/file.js";
-import {markUnrecorded} from "../../lib/inputs/scenario/link.js";
 import type {BomPlan} from "../../lib/model/plan/bom-plan.js";
 import {compareMeasurementsWithPlan, type MeasuredVsPlannedOptions} from "./compare.js";
 import {checkFioAgainstTargets, type FioResult, parseFioResults} from "./fio.js";
@@ -94,18 +93,12 @@ export function parseMeasurementFiles(
   return {
     snapshots,
     snapshot: snapshots.at(-1),
-    baseline: read("plan", ({text}) => [readPlan(text, catalog)])?.at(-1),
+    baseline: read("plan", ({text}) => [parseScenarioFile(text, catalog).input])?.at(-1),
     fio: read("fio", ({name, text}) => parseFioResults(text, files.length > 1 ? name : "")),
     lists: read("lists", ({text}) => parseKubernetesObjectLists(text)),
     answers: read("answers", ({name, text}) => parsePrometheusResults(text, tables.queries, name)),
     problems: [...problems, ...(mixed ? [formatMessage(tables, "looks/kept", {mixed})] : []), ...notes]
   };
-}
-
-/** With a catalog, the scenario has what it needs to be opened with its saved management clusters. */
-function readPlan(text: string, catalog: Catalog | undefined): ScenarioInput {
-  const parsed = parseScenarioFile(text, catalog);
-  return catalog ? markUnrecorded(parsed, catalog) : parsed.input;
 }
 
 export function detectMeasurementFileFormat({text}: NamedTextFile): MeasurementFileKind {

@@ -66,7 +66,6 @@ const conditions: Partial<Record<FieldKey, (scenario: Scenario) => boolean>> = {
   concurrentQueries: hasThanos,
   remoteWritePath: (scenario) => isInCloud(scenario) && hasThanos(scenario),
   matchRegionCount: ({layout, regions}) => layout === "multi" && regions.length > 1,
-  legacyCount: ({legacyCount}) => legacyCount,
   lockedCounts: ({lockedCounts}) => lockedCounts !== "",
   vmManagerScope: hasVmManager,
   includeVmManagers: canPriceVmManagers,

@@ -5,12 +5,7 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {EarlierReleaseResults} from "../../inputs/scenario/earlier-release.js";
 import {MAX_SAVED_NAME_LENGTH} from "../../inputs/scenario/file-kinds.js";
 import type {AlternativeScenarioInterpretation} from "../../inputs/scenario/link.js";
-import {
-  formatScenarioQuery,
-  hasSizingMethodParameter,
-  markUnrecorded,
-  parseSavedScenarioQuery
-} from "../../inputs/scenario/link.js";
+import {formatScenarioQuery, hasSizingMethodParameter, parseSavedScenarioQuery} from "../../inputs/scenario/link.js";
 import {
   comparedScenarioLetters,
   MAX_COMPARED_SCENARIOS,
@@ -102,7 +97,7 @@ export function parseComparisonQuery(
   const optionNames = used.map((letter) => (getParameter(`${letter}.name`) ?? "").slice(0, MAX_SAVED_NAME_LENGTH));
   const places = used.map((letter) => (getParameter(`${letter}.place`) ?? "").slice(0, MAX_SAVED_NAME_LENGTH));
   const comparison = {
-    scenarios: parsed.map((scenario) => markUnrecorded(scenario, catalog)),
+    scenarios: parsed.map(({input}) => input),
     ...(optionNames.some(Boolean) && {names: optionNames}),
     ...(places.some(Boolean) && {places}),
     pick,

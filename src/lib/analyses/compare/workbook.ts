@@ -4,7 +4,7 @@ import {memoize} from "../../common/engine/memoize.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import type {AlternativeScenarioInterpretation} from "../../inputs/scenario/link.js";
-import {formatScenarioQuery, markUnrecorded, parseScenarioQuery} from "../../inputs/scenario/link.js";
+import {formatScenarioQuery, parseScenarioQuery} from "../../inputs/scenario/link.js";
 import {pickChosenFields} from "../../inputs/scenario/scenario.js";
 import {MAX_OPTIONS} from "./comparison.js";
 import {formatComparisonQuery, parseComparisonQuery} from "./link.js";
@@ -98,7 +98,7 @@ export function parseComparison(query: string, catalog: Catalog): Comparison & {
   );
 
   return {
-    baseline: baseline && markUnrecorded(baseline, catalog),
+    baseline: baseline?.input,
     options: comparison.scenarios.map((input, index) => ({
       input,
       name: comparison.names?.[index] ?? "",

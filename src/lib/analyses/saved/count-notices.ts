@@ -23,13 +23,34 @@ export function describeKeptCount(saved: ScenarioInput, opened: ScenarioInput): 
     .join(" ");
 }
 
-/** Says that a record is unreadable, or that an edit changed its count. Returns "" for an edit that did not. */
-export function describeLostRecord({counts}: LostRecord, opened: ScenarioInput, catalog: Catalog): string {
-  const current = plan(opened, catalog).management.clusters;
+/**
+ * Says that a record is absent or unreadable, or that an edit changed its count. Returns "" for an edit that did not,
+ * and for a plan whose settings state its management clusters.
+ */
+export function describeLostRecord(
+  {counts, isAbsent, isKept}: LostRecord,
+  opened: ScenarioInput,
+  catalog: Catalog
+): string {
+  const {scenario, management} = plan(opened, catalog);
+  const current = management.clusters;
+  if (isAbsent) {
+    const {managementClusters, minManagementClusters, layout, approved} = scenario;
+    const isStated =
+      managementClusters !== "auto" ||
+      Number(minManagementClusters) > 1 ||
+      ["single", "sharded"].includes(layout) ||
+      approved;
+    if (isStated) return "";
+    return `This plan recorded no result. It now has ${formatCount(current, "management clusters")}. If you built another number, enter it as "${scenarioFields.managementClusters.label}".`;
+  }
   if (!counts)
     return `The saved result is unreadable, so the plan was recalculated. Check that you expect ${formatCount(current, "management clusters")}.`;
 
   const saved = sum(Object.values(counts));
-  if (saved === current) return "";
+  if (saved === current) {
+    const ruled = {...opened, minManagementClusters: "none"} as const;
+    return isKept && plan(ruled, catalog).management.clusters < saved ? describeKeptCount(ruled, opened) : "";
+  }
   return `Saved with ${formatCount(saved, "management clusters")}, but edited since. It now has ${formatNumber(current)}.`;
 }

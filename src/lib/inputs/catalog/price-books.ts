@@ -1,7 +1,6 @@
 // Defines what a price book contains, which price books exist, and the checks for outdated or inconsistent prices.
 
 import {group} from "d3-array";
-import type {FormerCells} from "./former-cells.js";
 import type {
   CostAssumptionRow,
   FamilyRateRow,
@@ -84,7 +83,6 @@ export interface PriceBook {
   readonly version: string;
   /** The built-in book that an imported book changes. */
   readonly builtIn?: PriceBook;
-  readonly formerCells?: FormerCells;
   readonly regions: readonly PriceRegionRow[];
   /** The regions of all other clouds, used to map a region from another cloud to the nearest one in this price book. */
   readonly places?: readonly PriceRegionRow[];

@@ -3,7 +3,6 @@
 import {group, pairs} from "d3-array";
 import type {z} from "zod";
 import {computeContentHash} from "../../common/text/parse.js";
-import {findFormerCells, RECORDED_CELLS_FILE} from "./former-cells.js";
 import {
   cloudProviders,
   findPriceTierGapsAndOverlaps,
@@ -186,8 +185,7 @@ export async function loadPriceBook(id: PriceBookId, read: DataFileReader): Prom
     traffic: readPriceTable(id, "traffic", costAssumptionRowSchema)
   };
 
-  const formerCells = findFormerCells(id, tables, read(RECORDED_CELLS_FILE));
-  const book: PriceBook = {id, customName: "", version: await computeContentHash(texts), formerCells, ...tables};
+  const book: PriceBook = {id, customName: "", version: await computeContentHash(texts), ...tables};
   checkPrices(book, parseDataTable("sources.csv", read("sources.csv"), citedSourceSchema));
   return book;
 }

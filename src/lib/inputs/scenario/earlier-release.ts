@@ -1,7 +1,6 @@
 // Tells the user that a file or link comes from an earlier release, whose results can differ from today's.
 
 import {type Currency, formatUsdInCurrency} from "../../common/text/currency.js";
-import type {SavedResult} from "./fields.js";
 
 /** What an earlier release recorded about its results. Before 0.9.0, only a plan file recorded any. */
 export interface EarlierReleaseResults {
@@ -11,8 +10,6 @@ export interface EarlierReleaseResults {
   readonly monthlyUsd?: number;
   /** Whether that cost used a custom price book, which the file does not contain. */
   readonly hasCustomPriceBook?: boolean;
-  /** The settings that lock the hardware in a plan file. */
-  readonly hardware?: SavedResult["hardware"];
 }
 
 export const EARLIER_RELEASE_NOTICE =

@@ -28,7 +28,7 @@ import {
   applyLegacyDefaults,
   CURRENT_DEFAULTS_VERSION,
   getLegacyDefaults,
-  getVersion14PricedCount,
+  isRetiredSetting,
   omitRedefinedDefaults
 } from "./legacy-defaults.js";
 import {
@@ -41,12 +41,13 @@ import {
 } from "./link.js";
 import {findOverrideProblem} from "./overrides/validate.js";
 import {parseFieldFromJson} from "./parse.js";
-import {readPlanHardware} from "./plan-hardware.js";
+import {readPlanResult} from "./plan-result.js";
 import {
   attachResult,
   dropRecord,
   findResult,
   isSealedFor,
+  NO_RECORD,
   omitResult,
   sealResult,
   toRecord,
@@ -102,7 +103,14 @@ export function parseScenarioObject(
     ...(comparison && {comparison})
   };
   const record = toRecord(saved);
-  if (saved === undefined || saved === null || !catalog) return parsed;
+  if (!catalog) return parsed;
+  if (saved === undefined || saved === null) {
+    if (!parsed.earlierRelease || parsed.input.approved) return parsed;
+    const result = readPlanResult(written, parsed.input);
+    return result
+      ? {...parsed, input: attachResult(parsed.input, result, catalog)}
+      : {...parsed, lostRecord: NO_RECORD};
+  }
 
   // The library also accepts the scenario of an open plan, whose record is attached already.
   const isIntact =
@@ -110,7 +118,9 @@ export function parseScenarioObject(
     (isSealedFor(record, pickSealedSettings(written)) || findResult({...parsed.input, saved: record}, catalog));
   return {
     ...parsed,
-    ...(isIntact ? {input: attachResult(parsed.input, record, catalog)} : dropRecord(parsed.input, record))
+    ...(isIntact
+      ? {input: attachResult(parsed.input, record, catalog)}
+      : dropRecord(parsed.input, record, Boolean(parsed.earlierRelease)))
   };
 }
 
@@ -162,7 +172,7 @@ const FIRST_PARSED_VERSION = 19;
  * every field that existed when it was written, so a missing field gets its legacy default.
  */
 function extractPlanScenario(
-  {scenario, auto, platform, outlook, management, cost}: Readonly<Record<string, unknown>>,
+  {scenario, auto, platform, outlook, cost}: Readonly<Record<string, unknown>>,
   version: number,
   catalog?: Catalog
 ): ScenarioInput {
@@ -188,24 +198,18 @@ function extractPlanScenario(
       cost.ownBook && {ownBook: nameOwnBook(cost.ownBook)}),
     // Up to version 14, only the forecast recorded the start date.
     ...(lacksStartDate(planned) && isObject(outlook) && validateScenario({start: outlook.from ?? "auto"})),
-    ...(version >= 12 &&
-      version <= 14 &&
-      isObject(management) &&
-      getVersion14PricedCount(planned, management.clusters)),
     ...(keepsComponents && {components: planned.components ?? {}})
   };
   return catalog ? omitFieldsAtDerivedDefaults(withDefaults, catalog) : withDefaults;
 }
 
-/** Extracts the cost and the hardware of the BOM from a plan file. The result is empty if the plan was not priced. */
+/** Extracts the cost of the BOM from a plan file. The result is empty if the plan was not priced. */
 function extractPlanResults(file: Readonly<Record<string, unknown>>): Omit<EarlierReleaseResults, "version"> {
-  const bom = isObject(file.firstOrder) ? file.firstOrder : file;
-  const {cost} = bom;
+  const {cost} = isObject(file.firstOrder) ? file.firstOrder : file;
   if (!isObject(cost) || !isObject(cost.month) || !Number.isFinite(cost.month.plan)) return {};
   return {
     monthlyUsd: Number(cost.month.plan),
-    hasCustomPriceBook: Boolean(cost.ownBook),
-    hardware: readPlanHardware(bom)
+    hasCustomPriceBook: Boolean(cost.ownBook)
   };
 }
 
@@ -216,7 +220,8 @@ function extractPlanResults(file: Readonly<Record<string, unknown>>): Omit<Earli
  * @throws Error that names the first invalid or unknown field
  */
 export function validateScenario(object: Readonly<Record<string, unknown>>, catalog?: Catalog): ScenarioInput {
-  const entries = Object.entries(expandShortForms(object)).map(([key, value]) => {
+  const given = Object.entries(expandShortForms(object)).filter(([key]) => !isRetiredSetting(key));
+  const entries = given.map(([key, value]) => {
     if (!Object.hasOwn(scenarioFields, key)) throw new Error(describeUnknownField(key));
     return [
       key,

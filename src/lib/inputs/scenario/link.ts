@@ -35,7 +35,7 @@ import {
   CURRENT_DEFAULTS_VERSION,
   getLinkStart,
   inferOnPremPriceBookFromOverrides,
-  LAST_RECONSTRUCTED_VERSION,
+  isRetiredSetting,
   legacyVersionEndDates,
   usesOnlyVersion2Fields
 } from "./legacy-defaults.js";
@@ -57,6 +57,7 @@ import {
   encodeResult,
   findResult,
   isSealedFor,
+  NO_RECORD,
   omitResult,
   sealResult
 } from "./saved-result.js";
@@ -79,7 +80,7 @@ export interface ScenarioWithAlternatives {
   readonly readings?: readonly AlternativeScenarioInterpretation[];
   /** It is present only if the version or the format shows that an earlier release wrote the link or file. */
   readonly earlierRelease?: EarlierReleaseResults;
-  /** It is present if the link or file has a recorded result that does not apply. */
+  /** It is present if the recorded result does not apply, or if an earlier release recorded none. */
   readonly lostRecord?: LostRecord;
   /** The baseline and the options of a file, as the parameters of a link. */
   readonly comparison?: string;
@@ -130,19 +131,6 @@ const listSealedParameters = (query: string): string[] =>
     .filter(([name]) => name !== "saved" && name !== "name" && (!isPageParameter(name) || name.startsWith("g.")))
     .map((parameter) => parameter.join("="))
     .sort();
-
-/**
- * Returns the scenario of a link or file for `openSavedPlan()`. One that an earlier release saved without a result is
- * marked with its version.
- */
-export function markUnrecorded({input, earlierRelease}: ScenarioWithAlternatives, catalog: Catalog): ScenarioInput {
-  // This setting kept only the count of 0.7.0, and the count is all that is restored for version 13.
-  const version = input.legacyCount ? 13 : earlierRelease?.version;
-  if (version === undefined || version > LAST_RECONSTRUCTED_VERSION || input.saved) return input;
-  const {legacyCount: _, ...settings} = input;
-  const hardware = input.lockHardware ? undefined : earlierRelease?.hardware;
-  return attachResult(settings, {version, ...(hardware && {hardware})}, catalog);
-}
 
 /** Formats a field's value as it is written in URL parameters and CLI flags. */
 export function serializeFieldValue(key: FieldKey, input: ScenarioInput): string {
@@ -202,7 +190,8 @@ export function parseScenarioQuery(query: string, catalog: Catalog): ParsedScena
   const isIntact = record && isSealedFor(record, listSealedParameters(query));
   return {
     input: isIntact ? attachResult(settings, record, catalog) : settings,
-    ...(encoded !== null && !isIntact && dropRecord(settings, record)),
+    ...(encoded !== null && !isIntact && dropRecord(settings, record, Boolean(earlierRelease))),
+    ...(earlierRelease && (encoded === null || (isIntact && !record.counts)) && {lostRecord: NO_RECORD}),
     problems: [...problems, ...growthProblems],
     ...(withGrowth && {readings: withGrowth}),
     ...(earlierRelease && {earlierRelease})
@@ -215,7 +204,7 @@ export function parseScenarioQuery(query: string, catalog: Catalog): ParsedScena
  */
 function parseFields(query: string, catalog: Catalog): ParsedScenarioQuery {
   const parameters = listQueryParameters(query).filter(
-    ([name]) => !isPageParameter(name) && name !== "v" && name !== "saved"
+    ([name]) => !isPageParameter(name) && name !== "v" && name !== "saved" && !isRetiredSetting(name)
   );
   const {input, problems} = parseQueryParameters(
     withManagedService(parameters),

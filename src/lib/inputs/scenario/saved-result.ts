@@ -76,20 +76,33 @@ export function attachResult(input: ScenarioInput, result: UnsealedResult, catal
 }
 
 /** What is left of a record that is damaged, or whose settings were edited. It has no counts if it is unreadable. */
-export type LostRecord = Pick<SavedResult, "counts">;
+export interface LostRecord extends Pick<SavedResult, "counts"> {
+  /** Whether an earlier release saved the plan without any result. */
+  readonly isAbsent?: true;
+  /** Whether the count became the plan's minimum. */
+  readonly isKept?: true;
+}
 
-/** Opens settings without their record. A count that 0.9.0 kept in the record alone becomes their minimum. */
+export const NO_RECORD: LostRecord = {isAbsent: true};
+
+/**
+ * Opens settings without their record. Its count becomes their minimum if an earlier release chose it, because today's
+ * rules could drop a running management cluster whatever the edit was.
+ */
 export function dropRecord(
   input: ScenarioInput,
-  record: SavedResult | undefined
+  record: SavedResult | undefined,
+  isFromEarlierRelease: boolean
 ): {input: ScenarioInput; lostRecord: LostRecord} {
-  const {counts, isKept} = record ?? {};
+  const counts = record?.counts;
   if (!counts) return {input, lostRecord: {}};
 
   const {managementClusters = "auto", minManagementClusters = "none"} = input;
   const total = Math.min(scenarioFields.minManagementClusters.max, sum(Object.values(counts)));
-  const keeps = isKept && total > 0 && managementClusters === "auto" && minManagementClusters === "none";
-  return {input: keeps ? {...input, minManagementClusters: total} : input, lostRecord: {counts}};
+  const isKept = isFromEarlierRelease && total > 1 && managementClusters === "auto" && minManagementClusters === "none";
+  return isKept
+    ? {input: {...input, minManagementClusters: total}, lostRecord: {counts, isKept}}
+    : {input, lostRecord: {counts}};
 }
 
 /** Returns the result that a scenario carries, or `undefined` if it has none or an input has changed since. */

@@ -8,7 +8,6 @@ import {getRegionProvider} from "../../inputs/scenario/region-providers.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
 import {createSizingContext} from "../base/context.js";
 import {isUserSupplied} from "../base/cost-parameters.js";
-import {getLegacySizing} from "../nodes/legacy-sizing.js";
 import {readOnPremPrice, usesExistingHosts} from "./chargeback-rates.js";
 import type {PricingContext, RateContext} from "./pricing.js";
 
@@ -20,12 +19,11 @@ export const NOMINAL_LICENSE_RULE = "nominal-license-usd-per-core";
 
 /** Returns whether servers are chosen at the nominal license price. Any entered price replaces it, even 0. */
 export function usesNominalLicense(rates: RateContext): boolean {
-  const {scenario, catalog} = rates;
+  const {scenario} = rates;
   return (
     (scenario.provider === "nutanix" || scenario.provider === "vsphere") &&
     !usesBareMetalNodes(scenario) &&
-    !isUserSupplied(HYPERVISOR_LICENSE_PRICE_ID, rates) &&
-    !getLegacySizing(catalog)
+    !isUserSupplied(HYPERVISOR_LICENSE_PRICE_ID, rates)
   );
 }
 

@@ -15,7 +15,6 @@ import {
   serverModelIdBySizeSetting
 } from "../../inputs/scenario/server-spec.js";
 import {findCostParameterRow, isUserSupplied} from "../base/cost-parameters.js";
-import {getLegacySizing} from "../nodes/legacy-sizing.js";
 import {getLikelyCostParameter, type PricingContext, type RateContext} from "./pricing.js";
 
 /** The parts that Headroom combines. They are common CPU sizes, balanced sets of memory modules and pairs of SSDs. */
@@ -137,7 +136,7 @@ export function listPriceBookServers(pricing: RateContext): readonly string[] {
 /** Lists the models that match the user's choice, or returns `undefined` if the user made none. */
 export function listChosenServerModels(pricing: PricingContext): readonly string[] | undefined {
   const {server, serverSize} = pricing.scenario;
-  if (server.length) return listConfigurations(server.join(), offersSmallCpus(pricing));
+  if (server.length) return listConfigurations(server.join(), usesBareMetalNodes(pricing.scenario));
   return serverSize === "auto" || isCustomized("", pricing) ? undefined : [serverModelIdBySizeSetting[serverSize]];
 }
 
@@ -152,14 +151,11 @@ export function listAutomaticServerModels(pricing: RateContext): readonly string
   const complete = listPriceBookServers(pricing);
   if (!isPricedByParts(pricing)) return complete;
   const repriced = complete.filter((model) => model && hasPriceOnly(model, pricing));
-  return [...listConfigurations("", offersSmallCpus(pricing)), ...repriced];
+  return [...listConfigurations("", usesBareMetalNodes(pricing.scenario)), ...repriced];
 }
 
 /** A bare-metal server runs one node, so a CPU that is too small for a hypervisor host can be enough. */
 const bareMetalParts = {...standardServerParts, cores: [8, ...standardServerParts.cores]};
-
-const offersSmallCpus = ({scenario, catalog}: RateContext): boolean =>
-  usesBareMetalNodes(scenario) && !getLegacySizing(catalog)?.isVersion14;
 
 const listConfigurations = memoize((chosen: string, isBareMetal: boolean): readonly string[] => {
   const spec = getServerSpec([chosen]);

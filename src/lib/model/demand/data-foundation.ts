@@ -15,8 +15,8 @@ export const usesDataFoundation = (
 ): boolean => scenario.platform === "acm" && usesBareMetalNodes(scenario);
 
 /** Returns Data Foundation's requests on one management cluster, or `undefined` if the cluster does not run it. */
-export function findDataFoundationRequests({scenario, catalog, rule}: ClusterContext): CpuAndMemory | undefined {
-  if (!usesDataFoundation(scenario) || catalog.legacy) return undefined;
+export function findDataFoundationRequests({scenario, rule}: ClusterContext): CpuAndMemory | undefined {
+  if (!usesDataFoundation(scenario)) return undefined;
   return {vcpu: rule("data-foundation-vcpu"), memoryGiB: rule("data-foundation-memory")};
 }
 

@@ -378,10 +378,6 @@ export function countHostedControlPlaneNodes(loads: readonly HostedControlPlaneR
   return figure(`${component}: nodes`, "nodes")`ceil({required nodes}${fractionalNodes}) + 1`;
 }
 
-/** Returns the size of the smallest pool that Headroom proposes, which has a node for each member of an etcd cluster. */
-export const getFewestHostingNodes = ({catalog, rule}: ClusterContext): ModelValue =>
-  rule(catalog.legacy ? "controller-nodes" : "hosted-nodes");
-
 /** Returns the BOM line for the workers that run hosted control planes, or null if none are hosted. */
 export function buildHostedControlPlaneBomLine(
   load: ClusterAndMachineCounts,
@@ -390,7 +386,7 @@ export function buildHostedControlPlaneBomLine(
   if (countHostedControlPlanes(load, context) === null) return null;
   const nodes = buildLowPlanHigh((bound) => {
     const forLoad = countHostedControlPlaneNodes(computeHostedControlPlaneResourceTotals(load, context, bound));
-    return figure(`${component}: nodes`, "nodes", maxFormula, getFewestHostingNodes(context), forLoad);
+    return figure(`${component}: nodes`, "nodes", maxFormula, context.rule("hosted-nodes"), forLoad);
   });
   const {vcpu, memoryGiB, controlPlanes} = sizeHostedNode(context);
   const disk = figure(`${component}: disk per node`, "GB")`{minimum disk}${context.rule("node-storage-floor")}

@@ -7,7 +7,6 @@ import type {Scenario} from "../../inputs/scenario/fields.js";
 import {usesNewOnPremServers} from "../../inputs/scenario/scenario.js";
 import type {NodeShape} from "../../inputs/scenario/vm-sizes.js";
 import type {SizingRules} from "../design/design.js";
-import {getLegacySizing} from "../nodes/legacy-sizing.js";
 import {resolveFailoverReserve} from "../placement/failover-policy.js";
 import type {NamedSubfleet} from "./cluster-count.js";
 import {findCountedFleet, findLargestFleet, opensRegionsEarly} from "./lookahead.js";
@@ -47,7 +46,7 @@ export const countStartingClusters = memoize(
         const findLast = () => final().find((last) => last.name === name);
         const opened = countRegions(subfleet);
         const added = opened < management.regions.length ? Math.max(0, countRegions(findLast()) - opened) : 0;
-        const atHorizon = startsAtHorizon(scenario, catalog) ? (findLast()?.parts.length ?? 0) : 0;
+        const atHorizon = startsAtHorizon(scenario) ? (findLast()?.parts.length ?? 0) : 0;
         return {name, forRegions: parts.length + added, added, atHorizon};
       });
 
@@ -61,8 +60,8 @@ export const countStartingClusters = memoize(
 );
 
 /** Servers that were bought for a large failover reserve would sit idle once more management clusters divide it. */
-function startsAtHorizon(scenario: Scenario, catalog: Catalog): boolean {
+function startsAtHorizon(scenario: Scenario): boolean {
   const hasReserve = scenario.survive === "region" && resolveFailoverReserve(scenario) !== "none";
   const isAutomatic = scenario.layout === "auto" && opensRegionsEarly(scenario);
-  return hasReserve && isAutomatic && usesNewOnPremServers(scenario) && !getLegacySizing(catalog);
+  return hasReserve && isAutomatic && usesNewOnPremServers(scenario);
 }

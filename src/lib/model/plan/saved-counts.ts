@@ -5,7 +5,7 @@ import {isSameData} from "../../common/engine/memoize-by-value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {SavedResult, ScenarioInput} from "../../inputs/scenario/fields.js";
 import {listRegionNames} from "../../inputs/scenario/region-references.js";
-import {omitResult} from "../../inputs/scenario/saved-result.js";
+import {findResult, omitResult} from "../../inputs/scenario/saved-result.js";
 import type {Counts} from "../design/design.js";
 import {hasAutomaticCount} from "../fleet/lookahead.js";
 import {countBySubfleet} from "../fleet/size-design.js";
@@ -21,6 +21,14 @@ export const getCounts = (planned: Plan): Counts => countBySubfleet(getPlanOrigi
 
 /** What a plan was saved with, as far as it is binding. */
 type SavedClusters = Pick<SavedResult, "counts" | "placement">;
+
+/**
+ * Returns a scenario's settings, with those that keep the management clusters of its recorded result.
+ *
+ * @param catalog the catalog of `prepareScenario()`
+ */
+export const openSavedPlan = (input: ScenarioInput, catalog: Catalog): ScenarioInput =>
+  keepClusters(input, findResult(input, catalog), catalog);
 
 /** Returns a scenario's settings, with those of `findKeptSettings()`. */
 export function keepClusters(input: ScenarioInput, saved: SavedClusters | undefined, catalog: Catalog): ScenarioInput {

@@ -20,7 +20,6 @@ import type {FieldKey, Scenario} from "../../inputs/scenario/fields.js";
 import {findPoolSettings, toDiskGB} from "../../inputs/scenario/pool-choices.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
 import {
-  familyVmSizes,
   hasChargebackPrices,
   listCustomVmSizes,
   type NodeShape,
@@ -168,7 +167,7 @@ export const citeSize = (label: string, field: FieldKey, size: NodeShape): CpuAn
     )
   );
 
-function listOrderableSizes(limit: NodeShape, {scenario, catalog}: CatalogContext): readonly VmSize[] | undefined {
+function listOrderableSizes(limit: NodeShape, {scenario}: CatalogContext): readonly VmSize[] | undefined {
   // A bare-metal node is a whole server, whatever size it requires.
   if (usesBareMetalNodes(scenario)) return undefined;
 
@@ -176,8 +175,7 @@ function listOrderableSizes(limit: NodeShape, {scenario, catalog}: CatalogContex
   const custom = listCustomVmSizes(scenario.vmSizes);
   const isStandard =
     !scenario.vmSizes.length && scenario.priceBook === "onprem" && !getSizingMethodTraits(scenario).usesScaleTiers;
-  const standard = catalog.legacy ? familyVmSizes : standardVmSizes;
-  const sizes = isStandard ? standard.filter((size) => holds(limit, size)) : custom;
+  const sizes = isStandard ? standardVmSizes.filter((size) => holds(limit, size)) : custom;
   if (!sizes.length) return undefined;
   return sort(
     sizes,

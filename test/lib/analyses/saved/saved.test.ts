@@ -1,4 +1,4 @@
-// Saves a plan, and opens it with other rules and prices. It imports nothing from analyses/legacy.
+// Saves a plan, and opens it with other rules and prices.
 
 import {describe, expect, test} from "vitest";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";

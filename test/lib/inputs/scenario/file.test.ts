@@ -153,7 +153,7 @@ describe("a saved web page", () => {
   test("gives its plan and its price book", () => {
     const book = {name: 'a "b" <c>.csv', text: 'id,usd\n"x & y",1\n'};
     const parsed = parseScenarioFile(addPlanToPage(page, {query: "?clusters=70&basis=demand&v=17", book}), catalog);
-    expect(parsed).toEqual({input: {clusters: 70, basis: "demand"}, earlierRelease: {version: 17}, book});
+    expect(parsed).toMatchObject({input: {clusters: 70, basis: "demand"}, earlierRelease: {version: 17}, book});
   });
 
   test.each([

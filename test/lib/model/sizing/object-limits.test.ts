@@ -2,6 +2,7 @@ import {describe, expect, test} from "vitest";
 import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {parseScenarioFile} from "../../../../src/lib/inputs/scenario/file.js";
+import {sealResult} from "../../../../src/lib/inputs/scenario/saved-result.js";
 import {createSizingContext} from "../../../../src/lib/model/base/context.js";
 import {checkObjectCount} from "../../../../src/lib/model/evaluation/object-limits.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
@@ -84,10 +85,9 @@ describe("the limit per resource type", () => {
   ])("gives %s one management cluster, but a saved plan keeps its own", (_, input, saved) => {
     expect(planSteady(input).management.clusters).toBe(1);
 
-    for (const version of [16, 17, 18]) {
-      const file = JSON.stringify({schema: "headroom.scenario/2", version, growthPercent: 0, ...input});
-      expect(plan(openParsed(parseScenarioFile(file, catalog)), catalog).management.clusters).toBe(saved);
-    }
+    const settings = {schema: "headroom.scenario/2", version: 18, growthPercent: 0, ...input};
+    const file = JSON.stringify({...settings, saved: sealResult({counts: {"": saved}}, settings)});
+    expect(plan(openParsed(parseScenarioFile(file, catalog)), catalog).management.clusters).toBe(saved);
   });
 });
 

@@ -21,7 +21,7 @@ const removals: readonly Withdrawal[] = [
   ["rule/standard-server-(from|premium)", "the serverSize setting"],
   ["rule/nearly-full"],
   ["layout/rtt-unknown", "the regionRtt setting"],
-  // Rules replaced these price comparisons. Only the migration of an older plan reads them.
+  // Rules replaced these price comparisons.
   ["rule/early-tier-(from|vcpu|saving)", "the observabilityNodes and controllerNodes settings"],
   ["rule/(hub-split-(vcpu|saving)|failover-saving)", "the minManagementClusters setting"],
   ["rule/node-size-saving", "the pools setting"],

@@ -1,11 +1,14 @@
-// Reads the node pools and servers in the JSON of a plan that has no recorded result, as the settings that lock them.
+// Reads the management clusters, node pools and servers in plan JSON from before 0.9.0, which has no recorded result.
 
-import {greatest, groups} from "d3-array";
+import {greatest, groups, sum} from "d3-array";
 import type {BomComponentRole} from "../tiers/registry.js";
 import type {SavedResult, Scenario, ScenarioInput} from "./fields.js";
+import {formatKeptHub} from "./kept-placement.js";
 import {GLOBAL_REGION} from "./parse.js";
 import type {PoolChoice} from "./pool-choices.js";
 import {CANARY_ENVIRONMENT, formatPoolChoices, formatPoolSelector, poolRoles, toDiskGB} from "./pool-choices.js";
+import type {UnsealedResult} from "./saved-result.js";
+import {toRecord} from "./saved-result.js";
 import {formatServerCounts, serverModelIdBySizeSetting} from "./server-spec.js";
 import {formatNodeShape} from "./vm-sizes.js";
 
@@ -29,23 +32,73 @@ interface Machines extends Record<"count" | "vcpu" | "memoryGiB", Amount> {
   readonly hosts: Amount | null;
 }
 
+interface ManagedRegion {
+  readonly name: string;
+  readonly managementClusters: number;
+  readonly workloadClusters: number;
+  readonly managedFrom: string;
+}
+
+interface Subfleet {
+  readonly name: string;
+  readonly regions: readonly ManagedRegion[];
+}
+
 interface PlanJson {
   readonly management: {
     readonly clusters: number;
-    readonly environments?: readonly {readonly name: string; readonly ids: readonly string[]}[];
+    readonly regions: readonly ManagedRegion[];
+    readonly environments?: readonly (Subfleet & {readonly ids: readonly string[]})[];
   };
   readonly bill: readonly BomLine[];
   readonly bought: {readonly lines: readonly Machines[]};
   readonly cost: {readonly hosts: readonly {region: string; server?: string; ownedId?: string; hosts: Amount}[]};
 }
 
-/** Returns the settings for a plan or its `firstOrder`, or `undefined` if it is incomplete. They are not validated. */
-export function readPlanHardware(content: object): SavedResult["hardware"] {
+/**
+ * Returns the result in a plan file. It is `undefined` for any other file, and if the fleet was edited, because the
+ * result is then for another fleet.
+ */
+export function readPlanResult(file: object, input: ScenarioInput): UnsealedResult | undefined {
   try {
-    const hardware = {...readPools(content as PlanJson), ...readServers(content as PlanJson)};
-    return Object.keys(hardware).length ? hardware : undefined;
+    const {firstOrder, scenario, ...today} = file as PlanJson & {firstOrder?: PlanJson; scenario: {clusters: number}};
+    const planned = today.management && Math.round(sum(today.management.regions, (each) => each.workloadClusters));
+    if (planned && planned !== scenario.clusters) return undefined;
+
+    const bom = firstOrder ?? today;
+    const {environments, regions} = bom.management;
+    const subfleets: readonly Subfleet[] = environments ?? [{name: "", regions}];
+    const hardware = input.lockHardware ? undefined : readHardware(bom);
+    return toRecord({
+      checksum: "",
+      counts: Object.fromEntries(subfleets.map((each) => [each.name, sum(each.regions, (r) => r.managementClusters)])),
+      ...(regions.length > 1 && {placement: subfleets.flatMap((subfleet) => listHubs(subfleet, input))}),
+      ...(hardware && {hardware})
+    });
   } catch {
     return undefined; // Only the scenario is required to open a plan file.
+  }
+}
+
+/** Lists a subfleet's entries of `keptPlacement`. Its name starts with its environment, as in "test on AWS". */
+function listHubs({name, regions}: Subfleet, {environments = [], customers = "none"}: ScenarioInput): string[] {
+  const candidates = environments.map((each) => each.name).filter((each) => name.startsWith(each));
+  const environment = customers === "none" ? greatest(candidates, (each) => each.length) : name.replace(/ on .*/, "");
+  return regions.flatMap(({name: hub, managementClusters: count}) => {
+    const managed = regions.filter((region) => region.managedFrom === hub && region.name !== hub);
+    return count
+      ? formatKeptHub({hub, count, regions: managed.map((each) => each.name), environment: environment ?? ""})
+      : [];
+  });
+}
+
+/** Returns the settings that lock the hardware, or `undefined` if the file lacks any. They are not validated. */
+function readHardware(content: PlanJson): SavedResult["hardware"] {
+  try {
+    const hardware = {...readPools(content), ...readServers(content)};
+    return Object.keys(hardware).length ? hardware : undefined;
+  } catch {
+    return undefined; // A plan without prices lists no machines.
   }
 }
 
