@@ -42,41 +42,25 @@ export function generateLibraryDeclarations(): string {
   ].join("\n\n");
 }
 
-/**
- * Declares the types of a scenario. Programs extend `ScenarioInput`, so it cannot be a union. They also assign short
- * regions to it, and read full regions from it. `ReadsAs<T>` allows both: it requires no property of T, but has T's
- * types when it is read, because TypeScript adds no `undefined` to an optional property that it has inferred.
- *
- * Programs also loop over the regions, which takes an iterator that is not optional. Only a member of `Number` can be
- * that for a count. Nothing can call the one declared here, so looping over any other number is still an error.
- */
+/** Declares the types of a scenario: as programs write it, and as Headroom returns it. */
 function declareScenarioTypes(): string[] {
   const written = buildTypedSchema() as JsonSchema;
   const stored = {type: "object", properties: {...written.properties, ...listStoredFieldSchemas()}} as JsonSchema;
   const schema = {type: "string", description: "The schema ID of a scenario file."};
-  const settings = {...written, properties: {...written.properties, schema}};
+  const classes = {...written.properties?.classes, items: {typeName: "FleetRow"}};
+  const settings = {...written, properties: {...written.properties, schema, classes}};
   return [
-    `/** The settings that differ from the defaults, in any form that a scenario file allows. */\nexport interface ScenarioSettings ${convertJsonSchemaToType(settings)}`,
+    `/** The settings that differ from the defaults, in any form that a scenario file allows. */\nexport interface ScenarioInput ${convertJsonSchemaToType(settings)}`,
+    "/** Another name for `ScenarioInput`. */\nexport type ScenarioSettings = ScenarioInput;",
     `/** Settings as Headroom returns them, without short forms. */\nexport interface StoredScenario ${convertJsonSchemaToType(stored)}`,
     '/** A row of the fleet table: a group of similar clusters. */\nexport type FleetRow = Omit<StoredRow, "machineDeployments"> & Partial<Pick<StoredRow, "machineDeployments">>;',
-    'type StoredRow = NonNullable<StoredScenario["classes"]>[number];',
-    // Programs assign ScenarioSettings to ScenarioInput, so only a function's argument can have shorter rows.
-    'type ScenarioArgument = Omit<ScenarioSettings, "classes"> & {readonly classes?: readonly FleetRow[]};',
-    'type Region = NonNullable<StoredScenario["regions"]>[number];',
-    "type Boxed<T> = {[Key in keyof T]: [T[Key]]};",
-    "type ReadsAs<T> = {[Key in keyof T & string]?: [T[Key]]} extends Boxed<infer Loose> ? Loose : never;",
-    "declare global {\n  interface Number {\n    [Symbol.iterator](notIterable: never): never;\n  }\n}",
-    'type RegionCount = number & ReadsAs<readonly Region[] & {"0": Region}> & {[Symbol.iterator]?(...none: never[]): Iterator<Region>};',
-    "type Regions = readonly (Region | (string & ReadsAs<Region>))[] | RegionCount;",
-    '/** The settings that differ from the defaults. `regions` keeps the form that you assign, such as a number. */\nexport interface ScenarioInput extends Omit<ScenarioSettings, "regions"> {\n  readonly regions?: Regions;\n}'
+    'type StoredRow = NonNullable<StoredScenario["classes"]>[number];'
   ];
 }
 
-/** Makes a declaration accept every form of a scenario, and return the stored form. */
+/** Makes a declaration return the stored form of a scenario. */
 function selectScenarioTypes(code: string): string {
-  return code
-    .replace(/(readonly scenario|\)): ScenarioInput/g, "$1: StoredScenario")
-    .replace(/(scenario\??): ScenarioInput/g, "$1: ScenarioArgument");
+  return code.replace(/(readonly scenario|\)): ScenarioInput/g, "$1: StoredScenario");
 }
 
 /** An exported function or interface in a source file, with its doc comment. */
@@ -107,6 +91,8 @@ function extractSignature(text: string): string {
 
 /** The subset of JSON Schema that Headroom's schemas use. */
 interface JsonSchema {
+  /** A declared type to use instead of the schema. It is not part of JSON Schema. */
+  readonly typeName?: string;
   readonly type?: string | readonly string[];
   readonly description?: string;
   readonly $comment?: string;
@@ -139,6 +125,7 @@ export const ADDED_FIELD_SCHEMA_COMMENT = "Plans that were stored before this fi
  * @throws Error if the schema has an unsupported type
  */
 export function convertJsonSchemaToType(schema: JsonSchema, indent = ""): string {
+  if (schema.typeName) return schema.typeName;
   if (Object.keys(schema).every((key) => key === "description" || key === "$comment")) return "unknown";
   if ("const" in schema) return JSON.stringify(schema.const);
   if (schema.enum) return schema.enum.map((value) => JSON.stringify(value)).join(" | ");

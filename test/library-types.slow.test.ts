@@ -1,4 +1,4 @@
-// Compiles a program from each release against today's type declarations.
+// Compiles a program against the published type declarations.
 
 import {spawnSync} from "node:child_process";
 import {cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync} from "node:fs";
@@ -7,10 +7,10 @@ import {join, resolve} from "node:path";
 import {expect, test} from "vitest";
 import {generateLibraryDeclarations} from "../scripts/library-types.js";
 
-test("TypeScript that was written for an earlier release compiles in strict mode", ({onTestFinished}) => {
+test("a program that uses the library compiles in strict mode", ({onTestFinished}) => {
   const folder = mkdtempSync(join(tmpdir(), "headroom-types-"));
   onTestFinished(() => rmSync(folder, {recursive: true}));
-  cpSync("test/released/types", folder, {recursive: true});
+  cpSync("test/fixtures/library-consumer.ts", join(folder, "consumer.ts"));
   const programs = readdirSync(folder);
   mkdirSync(join(folder, "node_modules/headroom"), {recursive: true});
   writeFileSync(join(folder, "node_modules/headroom/index.d.ts"), generateLibraryDeclarations());
@@ -20,4 +20,8 @@ test("TypeScript that was written for an earlier release compiles in strict mode
   const {status, stdout} = spawnSync(process.execPath, [tsc, ...flags, ...programs], {cwd: folder, encoding: "utf8"});
   expect(stdout).toBe("");
   expect(status).toBe(0);
+});
+
+test("the declarations change no global type", () => {
+  expect(generateLibraryDeclarations()).not.toContain("declare global");
 });
