@@ -1,27 +1,11 @@
-// Redirects links to pages and sections that have moved, so that old URLs keep working.
+// Redirects links to pages that have moved, so that saved links keep working.
 
 import {formatAddress} from "../lib/inputs/scenario/address.js";
-import {resolveMovedSection} from "../navigation/moved.js";
-import {findPageByUrl} from "../navigation/pages.js";
-import {readAnchor, readQuery} from "./state/address.js";
+import {movedPages} from "../navigation/moved.js";
+import {readQuery} from "./state/address.js";
 
-/**
- * Returns the URL of a section ("page#id") with the current scenario's query. `root` is the site root's relative URL.
- */
-export function formatSectionUrl(section: string, root: string): string {
-  const [page = "", id] = section.split("#");
-  return `${root}${page && `pages/${page}.html`}${formatAddress(readQuery(), `#${id}`)}`;
-}
-
-/** Redirects the browser if the section in the current URL has moved. */
-export function redirectIfSectionMoved(): void {
-  const page = findPageByUrl(location.pathname).path.replace("pages/", "");
-  // An added page is not in the list of pages, and none of its sections has moved.
-  if (!page && /\/pages\/[^/]+$/.test(location.pathname) && !location.pathname.endsWith("/index.html")) return;
-  const requested = page + readAnchor();
-  const current = resolveMovedSection(requested);
-  if (current === requested) return;
-
-  const [targetPage, section] = current.split("#");
-  location.replace(targetPage === page ? `#${section}` : formatSectionUrl(current, page ? "../" : "./"));
+/** Returns the URL of the section that replaced a page, with the current scenario. It is relative to that page. */
+export function formatMovedPageUrl(formerPage: string): string {
+  const [page, id] = (movedPages[formerPage] ?? "").split("#");
+  return `../pages/${page}.html${formatAddress(readQuery(), `#${id}`)}`;
 }

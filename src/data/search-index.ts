@@ -8,7 +8,6 @@ import type {SearchDocument, SearchSynonymsAndStopWords} from "../lib/common/tex
 import type {LoadedDataTables} from "../lib/inputs/catalog/load.js";
 import {predictedLoadMetricDefinitions} from "../lib/inputs/catalog/vocabulary.js";
 import {type FieldKey, fieldKeys, scenarioFields} from "../lib/inputs/scenario/fields.js";
-import {resolveMovedSection} from "../navigation/moved.js";
 import {type SitePage, sitePages} from "../navigation/pages.js";
 import {OPTIONAL_FILE_GROUPS} from "../operations/config/optional-files.js";
 import {listOwnPages} from "./own-pages.js";
@@ -58,12 +57,9 @@ const getPageName = (path: string) => path.replace("pages/", "") || "index";
 
 type EntryLocation = Pick<SearchEntry, "place" | "address">;
 
-/**
- * Returns the page title and URL of a site section, given as PAGE#HEADING_ID, such as "cost#books". A section that has
- * moved resolves to its new page.
- */
+/** Returns the page title and URL of a site section, given as PAGE#HEADING_ID, such as "cost#lines". */
 function locateSection(section: string, row = ""): EntryLocation {
-  const [name, id = ""] = resolveMovedSection(section.replace(/^index/, "")).split("#");
+  const [name, id = ""] = section.split("#");
   const page = sitePages.find(({path}) => getPageName(path) === (name || "index"));
   if (!page) throw new Error(`search: no page found for ${section}`);
   return {place: page.title, address: `${page.path && `${page.path}.html`}${id && `#${id}`}${row && `:${row}`}`};

@@ -2,7 +2,7 @@ import {existsSync, readdirSync, readFileSync, statSync} from "node:fs";
 import {dirname, join} from "node:path";
 import {describe, expect, inject, test} from "vitest";
 import {isBuiltInPage, listOwnPages} from "../../src/data/own-pages.js";
-import {movedPages, resolveMovedPage, resolveMovedSection} from "../../src/navigation/moved.js";
+import {movedPages} from "../../src/navigation/moved.js";
 import {paths} from "./browser.js";
 
 const distFolder = inject("dist");
@@ -36,59 +36,6 @@ describe("the built site", () => {
 
   test("has no page that shows an error", () => {
     expect(pages.filter((page) => read(page).includes("observablehq--error"))).toEqual([]);
-  });
-
-  /** Sections whose ID is set by a component rather than by the page. */
-  const componentOfSection: Readonly<Record<string, string>> = {
-    "measurements#beside": "src/components/sources/guide-comparison.ts",
-    "measurements#not-predicted": "src/components/sources/accuracy.ts"
-  };
-
-  test("resolves every section anchor from earlier releases to an existing section", () => {
-    const sections = readFileSync("test/released/anchors.txt", "utf8").trim().split("\n");
-    const missing = sections.filter((section) => {
-      const [page = "", id] = section.split("#");
-      const [name, now] = (page in movedPages ? resolveMovedPage(page, `#${id}`) : resolveMovedSection(section)).split(
-        "#"
-      );
-      const pageFile = name ? `src/pages/${name}.md` : "src/index.md";
-      const source = readFileSync(componentOfSection[`${name}#${now}`] ?? pageFile, "utf8");
-      return !source.includes(`id="${now}"`) && !source.includes(`id: "${now}"`);
-    });
-    expect(missing).toEqual([]);
-  });
-
-  test("redirects sections of the former Forecast page to Orders, Limits, Cost and the Overview", () => {
-    const hashes = ["", "#limits", "#purchases", "#fleet", "#cost", "#payments", "#steps", "#notices"];
-    expect(hashes.map((hash) => resolveMovedPage("growth", hash))).toEqual([
-      "orders#forecast",
-      "limits#limits",
-      "orders#purchases",
-      "orders#forecast",
-      "cost#payments",
-      "cost#payments",
-      "#steps",
-      "#notices"
-    ]);
-  });
-
-  test("redirects former table row anchors to their sections", () => {
-    const rows = [
-      "configuration#trouble-a",
-      "configuration#fix-a",
-      "configuration#alert-a",
-      "configuration#query-a",
-      "verification#query-a",
-      "measurements#about-a"
-    ];
-    expect(rows.map(resolveMovedSection)).toEqual([
-      "configuration#troubleshooting",
-      "configuration#troubleshooting",
-      "configuration#files",
-      "verification#queries",
-      "verification#queries",
-      "measurements#tables"
-    ]);
   });
 
   test("uses only relative imports and has no broken local links", () => {

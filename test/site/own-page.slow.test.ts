@@ -87,13 +87,6 @@ describe("pages added to a fresh clone", () => {
     expect(problems).toEqual([]);
   });
 
-  test("the example from release 0.6.0 plots a bar for each BOM line", async () => {
-    const {page, problems} = await open("pages/release-0.6.0.html?clusters=400&machines=20000");
-    const lines = bom({clusters: 400, machines: 20_000});
-    await expect.poll(() => page.locator("main svg [aria-label=bar] rect").count()).toBe(lines.length);
-    expect(problems).toEqual([]);
-  });
-
   test("a page with a helper module and no heading shows the Overview's BOM, and can be searched for", async () => {
     const {page, problems} = await open("pages/parts.html?clusters=1700&hosts=new&growthPercent=100");
     await enter(page, "Workload clusters", "1800");

@@ -109,19 +109,4 @@ describe("redirects", () => {
       await expect.poll(() => page.locator(`#${section}`).count()).toBe(1);
     }
   });
-
-  test("send a moved section to its new page and keep the scenario", async () => {
-    const {page} = await visit("pages/workload");
-    const query = "?clusters=300&basis=demand";
-    for (const [old, hash, now] of [
-      ["growth", "#cost", `pages/cost.html${query}#payments`],
-      ["growth", "#steps", `${query}#steps`],
-      ["limits", "#failures", `pages/layouts.html${query}#failures`]
-    ]) {
-      await page.goto(`${inject("site")}pages/${old}.html${query}&v=${CURRENT_DEFAULTS_VERSION}${hash}`, {
-        waitUntil: "commit"
-      });
-      await expect.poll(() => page.url()).toBe(inject("site") + now);
-    }
-  });
 });

@@ -13,7 +13,6 @@ import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {withVersion} from "../inputs/scenario/file-version.js";
 import {addAliases} from "../inputs/scenario/short-forms.js";
 import {type BomPlan, withoutOrder} from "../model/plan/bom-plan.js";
-import type {Plan} from "../model/plan/values.js";
 
 /** The cost of some hardware. */
 export interface CostColumns {
@@ -130,9 +129,8 @@ function toTotals(lines: readonly BomLine[]): HardwareColumns & CostColumns {
   };
 }
 
-/** Lists a BOM's lines. It also takes a plan, as in the added page that the manual of 0.6.0 describes. */
-export function toBomRows(source: CostedPlan | Plan): BomRow[] {
-  const {lines} = "bomPlan" in source ? buildOrderBom(source, USD) : buildBom(source, {currency: USD});
+export function toBomRows(source: CostedPlan): BomRow[] {
+  const {lines} = buildOrderBom(source, USD);
   return lines.map((line) => ({
     id: line.id,
     region: line.region || null,
