@@ -13,9 +13,6 @@ inputs:
   snapshots:
     description: Repository directory for snapshots, such as capacity. If set, the action adds a snapshot of the cluster in the current kubectl context.
     default: ""
-  looks:
-    description: The earlier name of `snapshots`.
-    default: ""
   fail-on:
     description: Conditions that fail the job, such as "soft" or "hard,cost>50000". By default, the action only reports.
     default: ""
@@ -38,7 +35,7 @@ runs:
         fi
         npm install --silent --no-audit --no-fund --prefix "$RUNNER_TEMP/headroom" "$PACKAGE"
     - name: Compare with the base branch
-      if: inputs.snapshots == '' && inputs.looks == ''
+      if: inputs.snapshots == ''
       shell: bash
       env:
         SCENARIO: ${{inputs.scenario}}
@@ -50,10 +47,10 @@ runs:
         HEADROOM_TOKEN: ${{inputs.token}}
       run: bash "$RUNNER_TEMP/headroom/node_modules/headroom/templates/review.sh"
     - name: Take a snapshot and run the health check
-      if: inputs.snapshots != '' || inputs.looks != ''
+      if: inputs.snapshots != ''
       shell: bash
       env:
-        LOOKS: ${{inputs.snapshots || inputs.looks}}
+        LOOKS: ${{inputs.snapshots}}
         SCENARIO: ${{inputs.scenario}}
         FAIL_ON: ${{inputs.fail-on}}
         HEADROOM_PULL_REQUEST: ${{github.event.pull_request.number}}

@@ -15,7 +15,7 @@ headroom cluster --print script >"$folder/headroom-cluster.sh"
 sh "$folder/headroom-cluster.sh" --out "$file" >/dev/null # Keep the context name out of the log.
 
 status=0
-headroom verify --cluster "$LOOKS" --format markdown ${SCENARIO:+--made-by "$SCENARIO"} ${FAIL_ON:+--fail-on "$FAIL_ON"} \
+headroom verify --cluster "$LOOKS" --format markdown ${SCENARIO:+--baseline "$SCENARIO"} ${FAIL_ON:+--fail-on "$FAIL_ON"} \
   >"$folder/report.md" 2>"$folder/said.txt" || status=$?
 cat "$folder/said.txt" >&2
 [ "$status" -eq 0 ] || [ "$status" -eq 3 ] || exit "$status"

@@ -6,7 +6,7 @@ import {type BenchmarkResult, type BenchmarkRun, getMedian, measureAlternately} 
 const TYPICAL = {rounds: 7};
 const DEMANDING = {rounds: 3};
 
-const centralMetrics = "--regions 10 --hosts new --centralise-metrics true --metrics-filter all";
+const centralMetrics = "--regions 10 --hosts new --centralize-metrics true --metrics-filter all";
 const hyperShift = "--control-plane-machines 0 --hosted-control-planes hypershift --hosts new --regions 3";
 
 const cases = [

@@ -69,8 +69,6 @@ export interface ParsedCommand extends FlagValues {
   readonly lists?: Readonly<Partial<Record<ImportableScenarioFieldKey, string>>>;
   /** The saved plan that --approved names. */
   readonly approvedFile?: string;
-  /** The legacy flag names on the command line, such as "own-hosts", so that errors can quote flags as typed. */
-  readonly releasedNames?: readonly string[];
   /** The internal name and unparsed value of each flag, if a failed check may have to repeat them. */
   readonly givenFlags?: readonly Pick<GivenFlag, "flag" | "text">[];
   /** Messages about parts of flag values that were ignored. */
@@ -140,23 +138,12 @@ export function parseArguments(
   const fleet = takesFleet && mayBeFile(positionals[0] ?? "") ? positionals.shift() : undefined;
   reject(checkPositionalArguments(name, positionals));
 
-  const releasedNames = givenFlags.flatMap(({flag, typedName}) =>
-    typedName === modernizeLegacyFlagName(flag) ? [] : flag
-  );
-  let command: ParsedCommand = {
-    name,
-    positionals,
-    ...(fleet !== undefined && {fleet}),
-    input: {},
-    axes: [],
-    ...(releasedNames.length > 0 && {releasedNames})
-  };
+  let command: ParsedCommand = {name, positionals, ...(fleet !== undefined && {fleet}), input: {}, axes: []};
   // Read --set last in its group, because it adds to the values of other flags.
   const ordered = givenFlags.toSorted(
     (a, b) => a.group - b.group || Number(a.flag === SET_FLAG) - Number(b.flag === SET_FLAG)
   );
   for (const {flag, typedName, text = ""} of ordered) {
-    if (isIgnored(flag, name)) continue;
     command = {
       ...command,
       ...withErrorPrefix(`--${typedName}`, () => readFlag(flag, toLegacyFlagValue(flag, text), command))
@@ -187,14 +174,8 @@ export function parseArguments(
   return {format, rows: cliFlagDefinitions.rows.choices?.[name]?.[0], ...command} as ParsedCommand;
 }
 
-/**
- * Returns the flag for a setting key, such as "--price-file". If the user typed the flag's legacy name, it returns that
- * name instead.
- */
-export function formatFlagAsTyped(key: string, {releasedNames = []}: Pick<ParsedCommand, "releasedNames">): string {
-  const flag = toFlagName(key);
-  return `--${releasedNames.includes(flag) ? flag : modernizeLegacyFlagName(flag)}`;
-}
+/** Returns the flag for a setting or option key: "book" gives "--price-file". */
+export const formatFlagName = (key: string): string => `--${modernizeLegacyFlagName(toFlagName(key))}`;
 
 /** The flags that do not affect the plan. */
 const OUTPUT_FLAGS = ["format", "out", "force", "details", "needed-by", "fail-on"];
@@ -234,7 +215,7 @@ function rejectUsage(problem: string | undefined, name: string): void {
 interface GivenFlag {
   /** The flag's internal name, without "--". A renamed flag keeps its old name here, such as "own-hosts". */
   readonly flag: string;
-  /** The name that the user typed, which can be an alias of `flag`. */
+  /** The name that the user typed, such as "existing-hosts". */
   readonly typedName: string;
   /** The flag's unparsed value, or undefined if none was given. */
   readonly text: string | undefined;
@@ -270,9 +251,8 @@ function splitArguments(args: readonly string[]): {givenFlags: GivenFlag[]; posi
       givenFlags.find((other) => other.flag === flag);
     if (earlier && earlier.group < group) givenFlags.splice(givenFlags.indexOf(earlier), 1);
     else if (earlier && flag !== "columns" && flag !== "cells") {
-      const alias = earlier.typedName === typedName ? "" : ` (--${earlier.typedName} is the same flag)`;
       const advice = flag === "classes" ? ". To import several manifests, name their folder" : "";
-      throw new Error(`--${typedName} is specified twice${alias}${advice}`);
+      throw new Error(`--${typedName} is specified twice${advice}`);
     }
 
     const takesNext = value !== "" && !rest[0]?.startsWith("--");
@@ -325,24 +305,16 @@ function findCommandsForFlag(flag: string): readonly string[] | undefined {
   return flagsByName.get(flag)?.commands;
 }
 
-/**
- * Returns whether a command accepts a flag but ignores it. Only `headroom cluster` does so, for the flags that CI
- * pipelines pass to every command, such as --format and --fail-on.
- */
-function isIgnored(flag: string, name: string): boolean {
-  return name === "cluster" && ["format", "book", "fail-on"].includes(flag);
-}
-
 /** Returns an error message if a flag is invalid for the command `name` ("" for no command), or else undefined. */
 function checkFlag({flag, typedName, text}: GivenFlag, name: string): string | undefined {
   const owners = findCommandsForFlag(flag);
-  if (!owners) return describeUnknownFlag(typedName, name, text);
+  if (!owners || typedName !== modernizeLegacyFlagName(flag)) return describeUnknownFlag(typedName, name, text);
 
   const isSwitch = flagsByName.get(flag)?.value === "";
   if (isSwitch && text !== undefined) return `--${typedName} does not accept a value`;
   if (!isSwitch && text === undefined) return `--${typedName} requires a value`;
 
-  if (!name || owners.includes(name) || isIgnored(flag, name)) return undefined;
+  if (!name || owners.includes(name)) return undefined;
   const isWidelyUsed = owners.length > cliCommandNames.length / 2;
   const problem = isWidelyUsed ? `cannot be used with ${name}` : `applies only to ${formatList(owners)}`;
   const intended = findIntendedFlag(typedName, listFlagsOfCommand(name).map(modernizeLegacyFlagName));
@@ -363,7 +335,7 @@ function describeUnknownFlag(typed: string, name: string, value?: string): strin
 
   const available = listFlagsOfCommand(name);
   const standard = available.map(modernizeLegacyFlagName);
-  const suggestion = findIntendedFlag(typed, standard, value) ?? suggestClosestName(typed, [...standard, ...available]);
+  const suggestion = findIntendedFlag(typed, standard, value) ?? suggestClosestName(typed, standard);
   return `unknown flag --${typed}${suggestion ? `. Did you mean --${modernizeLegacyFlagName(suggestion)}?` : ""}`;
 }
 
@@ -406,7 +378,7 @@ function readFlag(flag: string, text: string, command: ParsedCommand): Partial<P
   const parsed = parseFieldText(scenarioFields[key], text);
   if ("problem" in parsed) throw new Error(describeInvalidSetting(key, text, parsed.problem));
   const doubt = parsed.warning ? `${parsed.warning}.` : questionFraction(key, parsed.value, text);
-  const warning = doubt && `${formatFlagAsTyped(key, command)} ${doubt}`;
+  const warning = doubt && `${formatFlagName(key)} ${doubt}`;
   return {
     input: {...input, [key]: parsed.value},
     ...(key === "regions" && text.includes(":") && {hasShares: true}),
@@ -474,7 +446,7 @@ const conflictChecks: Readonly<Record<string, (command: ParsedCommand) => string
   verify(command) {
     const result = firstGiven(command, "fio", "prometheus", "objects", "cluster");
     if (!command.cluster && (command.madeBy !== undefined || command.format === "markdown"))
-      return `${command.madeBy === undefined ? "--format markdown" : formatFlagAsTyped("madeBy", command)} requires --cluster`;
+      return `${command.madeBy === undefined ? "--format markdown" : formatFlagName("madeBy")} requires --cluster`;
     if (!command.print)
       return result ? undefined : "verify requires --cluster, --fio, --prometheus, --objects or --print";
     if (result) return `--print cannot be combined with --${result}`;
@@ -486,13 +458,13 @@ const conflictChecks: Readonly<Record<string, (command: ParsedCommand) => string
     if (input.regions && axes.some(({flag}) => flag === REGION_COUNT_CLI_FLAG))
       return `--${REGION_COUNT_CLI_FLAG} cannot be combined with --regions`;
     if (book !== undefined && axes.some(({key, points}) => key === "priceBook" && points.length > 1))
-      return `${formatFlagAsTyped("book", command)} cannot be combined with multiple --price-book values`;
+      return `${formatFlagName("book")} cannot be combined with multiple --price-book values`;
     if (parquet && (!out || format === "ndjson")) return "--parquet requires --out and CSV output";
     const jobOnlyFlag = job === undefined && firstGiven(command, "image", "claim", "parallelism");
     if (jobOnlyFlag) return `--${jobOnlyFlag} requires --job`;
     const unused = job !== undefined && firstGiven(command, "shard", "out", "force", "book");
     return unused
-      ? `${formatFlagAsTyped(unused, command)} cannot be combined with --job because ${jobConflicts[unused]}`
+      ? `${formatFlagName(unused)} cannot be combined with --job because ${jobConflicts[unused]}`
       : findTooManyScenariosError({axes});
   },
   prices({cloud, region = [], keyFile}) {

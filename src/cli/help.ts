@@ -172,7 +172,8 @@ const placeholders = {
     "All three also fail if the fleet has outgrown the hardware of an approved plan. In grow and compare, they fail from the deadline of its next order.",
     "quota: the plan exceeds --quota or a default provider quota. Quotas that cannot be checked are reported but do not cause a failure.",
     "requirements: in any month, the plan misses --survive, --rto-minutes, --max-blast-radius, --max-rtt-ms, --budget or --total-budget.",
-    '"cost>50000": the amortized monthly cost exceeds $50,000.'
+    '"cost>50000": the amortized monthly cost exceeds $50,000.',
+    "In plan and compare, only requirements covers later months. The other conditions check the BOM. In grow, they check every month."
   ].join("\n"),
   ranges: [
     "",
@@ -245,10 +246,7 @@ interface HelpEntry {
 
 /** Formats a flag with its full description. */
 function formatFlagHelp(key: Key, command: string): string {
-  const released = toFlagName(key);
-  const {value, sentences} = getHelpEntry(key, command);
-  const alias = modernizeLegacyFlagName(released) !== released && preventLineBreaks(`Formerly --${released}.`);
-  return layOutFlag(key, {value, sentences: [...sentences, alias]});
+  return layOutFlag(key, getHelpEntry(key, command));
 }
 
 /** Formats a flag with its short description, or with the full one if that is short enough. */

@@ -8,7 +8,7 @@ import {type Plan, plan} from "../lib/model/plan/plan.js";
 import {prepareScenario} from "../lib/model/plan/prepare.js";
 import {listIgnoredInputWarnings, listNotices, listUnusedPriceWarnings} from "../lib/notices/plan-notices.js";
 import {choosesServers} from "../lib/notices/server-notices.js";
-import {formatFlagAsTyped} from "./arguments.js";
+import {formatFlagName} from "./arguments.js";
 import type {CliEnvironment} from "./environment.js";
 import type {CliInvocation} from "./invocation.js";
 
@@ -64,6 +64,6 @@ export function printUnusedFlags(scenario: Scenario, {command, catalog, files}: 
     if (!reason) continue;
 
     const advice = key === "discountPercent" ? ` For a discount on servers, use --prices ${SERVER_PRICE_ID}:USD` : "";
-    files.log(`${formatFlagAsTyped(key, command)} has no effect. ${reason.replace(/^Applies/, "It applies")}${advice}`);
+    files.log(`${formatFlagName(key)} has no effect. ${reason.replace(/^Applies/, "It applies")}${advice}`);
   }
 }

@@ -13,7 +13,7 @@ import {formatInventoryImportMessage} from "../importers/table/messages.js";
 import {getErrorMessage} from "../lib/common/text/parse.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {hardwareKeys} from "../lib/inputs/scenario/unnamed-region.js";
-import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
+import {formatFlagName, type ParsedCommand} from "./arguments.js";
 import type {CliEnvironment} from "./environment.js";
 
 export interface ImportContext {
@@ -60,7 +60,7 @@ export async function importScenarioListsFromFiles(
         !isArgument ||
         (provider ?? regions ?? hostedControlPlanes ?? command.scenario ?? command.approvedFile) !== undefined
     };
-    const label = isArgument ? file : `${formatFlagAsTyped(key, command)} ${file}`;
+    const label = isArgument ? file : `${formatFlagName(key)} ${file}`;
     const log = (lines: readonly string[]) => {
       for (const line of lines) files.log(`${label}: ${line}`);
     };

@@ -36,7 +36,7 @@ import {applyTarget} from "../lib/model/fleet/growth-target.js";
 import {prepareScenario, resolveFleetSize} from "../lib/model/plan/prepare.js";
 import {findUnusableHardwareChoice} from "../lib/model/plan/unusable-hardware.js";
 import {findUnknownQuotaName} from "../lib/notices/open-quotas.js";
-import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
+import {formatFlagName, type ParsedCommand} from "./arguments.js";
 import type {CliEnvironment} from "./environment.js";
 import {readWithErrorPrefix} from "./error-prefix.js";
 import {printUnusedFlags} from "./ignored-inputs.js";
@@ -115,7 +115,7 @@ export async function createCliInvocation(
         );
   function locate(input: ScenarioInput): ScenarioInput {
     const {input: located, problem} = locateRegions(input, findPlace, catalog);
-    if (problem) throw new Error(`${formatFlagAsTyped("regionLocations", command)} ${problem}`);
+    if (problem) throw new Error(`${formatFlagName("regionLocations")} ${problem}`);
     for (const sentence of describeAmbiguousNames(located, findPlace, catalog))
       log(`${sentence} Set it with --region-locations.`);
     return located;
@@ -157,13 +157,12 @@ export async function createCliInvocation(
         merged.regionLocations = mergeLocations(saved.regionLocations ?? [], regionLocations);
       if (prices && command.keepsSavedPrices) merged.prices = {...saved.prices, ...prices};
       const overrideProblem = findOverrideProblem(merged, catalog);
-      if (overrideProblem)
-        throw new Error(`${formatFlagAsTyped(overrideProblem.field, command)} ${overrideProblem.message}`);
+      if (overrideProblem) throw new Error(`${formatFlagName(overrideProblem.field)} ${overrideProblem.message}`);
 
       const aimed = applyTarget(merged, {saved, changes: command.input}, catalog, today);
       const input = command.input.prices ? inferOnPremPriceBookFromOverrides(aimed) : aimed;
       const problem = findConflictBetweenScenarioFields(input);
-      if (problem) throw new Error(`${formatFlagAsTyped(problem.field, command)} ${problem.message}`);
+      if (problem) throw new Error(`${formatFlagName(problem.field)} ${problem.message}`);
 
       const sized = resolveFleetSize(input, catalog, today);
       // A saved scenario must still open, so only flags make this an error.
@@ -214,7 +213,7 @@ export async function buildScenarioFromFlagsAndFiles(call: CliInvocation): Promi
     call.catalog,
     true
   );
-  if (problem) throw new Error(`${formatFlagAsTyped(problem.field, command)} ${problem.message}`);
+  if (problem) throw new Error(`${formatFlagName(problem.field)} ${problem.message}`);
 
   const unknownSite = describeUnknownSite({
     ...completeScenario(input, call.catalog),
@@ -242,7 +241,7 @@ async function rejectImpossibleHardware(
   if (!pools.length && !instanceFamilies.length) return;
 
   const problem = findUnusableHardwareChoice(command.input, input, await loadPricedCatalog(input));
-  if (problem) throw new Error(`${formatFlagAsTyped(problem.field, command)} ${problem.message}`);
+  if (problem) throw new Error(`${formatFlagName(problem.field)} ${problem.message}`);
 }
 
 /** Returns the scenario to plan, and the catalog with that scenario's price book loaded. */

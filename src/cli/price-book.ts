@@ -9,7 +9,7 @@ import {formatNameNumberPairs} from "../lib/inputs/scenario/parse.js";
 import {loadCustomPriceBook} from "../lib/model/cost/custom-price-book.js";
 import {describeSuspiciousQuote, findSuspiciousPrices} from "../lib/model/cost/price-table.js";
 import {listFlags} from "../lib/outputs/flags-to-add.js";
-import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
+import {formatFlagName, type ParsedCommand} from "./arguments.js";
 import type {CliEnvironment} from "./environment.js";
 import {readWithErrorPrefix} from "./error-prefix.js";
 import type {CliInvocation} from "./invocation.js";
@@ -25,7 +25,7 @@ export async function loadBook(
 ): Promise<PriceBook> {
   const {book: file, input, confirmPrices: confirmed = []} = command;
   const builtIn = await files.book(id);
-  const flag = formatFlagAsTyped("book", command);
+  const flag = formatFlagName("book");
   const book =
     file === undefined
       ? builtIn

@@ -14,7 +14,7 @@ import {findOverrideProblem} from "../lib/inputs/scenario/overrides/validate.js"
 import {resolvePriceBookIds} from "../lib/inputs/scenario/scenario.js";
 import type {DeploymentConfigTables} from "../operations/config/tables.js";
 import {renderKubernetesObjectsByTemplateId, toYaml} from "../operations/config/template-renderer.js";
-import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
+import {formatFlagName, type ParsedCommand} from "./arguments.js";
 import type {PartialCommandResult} from "./environment.js";
 import {printUnusedPrices} from "./ignored-inputs.js";
 import {readScenarioFileIfGiven} from "./inputs.js";
@@ -43,7 +43,7 @@ export async function runSweepCommand(call: CliInvocation): Promise<PartialComma
   // The per-node overhead depends on the platform. If that varies, each row reports its own error.
   const variesPlatform = axes.some(({key}) => ["platform", "provider", "edition", "components"].includes(key));
   const problem = variesPlatform ? undefined : findOverrideProblem(fixed, catalog);
-  if (problem) throw new Error(`${formatFlagAsTyped(problem.field, command)} ${problem.message}`);
+  if (problem) throw new Error(`${formatFlagName(problem.field)} ${problem.message}`);
   await printOverrideNotices(fixed, call);
 
   // A Job's pods receive the scenario file's prices as flags, so those prices must be valid too.

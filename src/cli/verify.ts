@@ -24,7 +24,7 @@ import {
 } from "../operations/health-check/verdict.js";
 import {reviewRunningCluster} from "../operations/review.js";
 import {formatClusterReview} from "../operations/review-report.js";
-import {formatFlagAsTyped} from "./arguments.js";
+import {formatFlagName} from "./arguments.js";
 import {formatJsonOutput, type PartialCommandResult} from "./environment.js";
 import {getExitCode} from "./exit-codes.js";
 import {checkToday} from "./fail-on.js";
@@ -80,7 +80,7 @@ export async function runVerifyCommand(call: CliInvocation): Promise<PartialComm
   const saved =
     command.madeBy === undefined
       ? undefined
-      : await readScenarioFromFile(command.madeBy, `${formatFlagAsTyped("madeBy", command)} ${command.madeBy}`, call);
+      : await readScenarioFromFile(command.madeBy, `${formatFlagName("madeBy")} ${command.madeBy}`, call);
   const baseline = saved && planBom(saved, await call.loadPricedCatalog(saved)).ordered;
   const {limits} = measured;
   const isDetected =

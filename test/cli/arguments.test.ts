@@ -29,35 +29,18 @@ describe("default output format", () => {
   });
 });
 
-describe("flag aliases", () => {
-  const aliases = [
-    ["centralize-metrics", "centralise-metrics", "true"],
-    ["licenses", "licences", "fleetVcpu:72"],
-    ["price-file", "book", "prices.csv"],
-    ["available-capacity", "free", "vcpu:64,memoryGiB:256"],
-    ["existing-hosts", "own-hosts", "hosts.csv"],
-    ["existing-nodes", "own-nodes", "workers:4"],
-    ["custom-operator", "own-tenant", "crds:3"],
-    ["extra-objects", "tenants", "flux:5"],
-    ["provisioning-concurrency", "prism-concurrency", "20"],
-    ["provisioning-seconds", "prism-create-seconds", "60"]
-  ];
-
-  test.each(aliases)("--%s is the same as --%s", (standard, released, value) => {
-    const expected = {...parse(`plan --${standard} ${value}`), releasedNames: [released]};
-    expect(parse(`plan --${released} ${value}`)).toEqual(expected);
-  });
-
-  test.each(aliases)("passing both --%s and --%s counts as a repeated flag", (standard, released, value) => {
-    expect(() => parse(`plan --${standard} ${value} --${released} ${value}`)).toThrow("is specified twice");
-  });
-
-  test("--baseline is the same as --made-by", () => {
+describe("a flag whose setting is stored under another name", () => {
+  test("sets that setting", () => {
+    expect(parse("plan --centralize-metrics true").input).toEqual({centraliseMetrics: true});
     expect(parse("verify --cluster a.txt --baseline fleet.json").madeBy).toBe("fleet.json");
   });
 
-  test.each(["price-file", "book"])("an error message uses the spelling --%s if the user typed it", async (flag) => {
-    await expect(commandLine(`plan --${flag} missing.csv`)).rejects.toThrow(`--${flag} missing.csv:`);
+  test.each(["centralise-metrics", "book", "own-hosts", "pools"])("is unknown as --%s", (stored) => {
+    expect(() => parse(`plan --${stored} x`)).toThrow(`unknown flag --${stored}`);
+  });
+
+  test("is named in an error", async () => {
+    await expect(commandLine("plan --price-file missing.csv")).rejects.toThrow("--price-file missing.csv:");
   });
 });
 
@@ -67,7 +50,7 @@ describe("value aliases", () => {
     ["plan --observability-nodes Dedicated", "plan --observability-nodes own"],
     ["sweep --controller-nodes dedicated,shared", "sweep --controller-nodes own,shared"],
     ["plan --fail-on soft,quota", "plan --fail-on advice,quota"],
-    ["plan --own-costs licenses:100", "plan --own-costs licences:100"],
+    ["plan --monthly-costs licenses:100", "plan --monthly-costs licences:100"],
     ["plan --prices onprem/amortization-months:48", "plan --prices onprem/amortisation-months:48"]
   ])("%s is the same as %s", (standard, released) => {
     expect(parse(standard)).toEqual(parse(released));

@@ -55,7 +55,7 @@ function actionStep(base = "", changes: Record<string, string> = {}): Step {
   const inputs = {package: "", token: "", ...workflow.jobs.headroom.steps.at(-1).with, ...changes};
   const [, review = expect.unreachable()] = actionSteps({
     ...Object.fromEntries(Object.entries(inputs).map(([name, value]) => [`inputs.${name}`, value])),
-    "inputs.snapshots || inputs.looks": "",
+    "inputs.snapshots": "",
     "github.event.pull_request.base.sha || github.event.before": base,
     "github.event.pull_request.number": ""
   });

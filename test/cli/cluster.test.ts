@@ -32,11 +32,10 @@ describe("headroom plan --cluster", () => {
 });
 
 describe("headroom cluster", () => {
-  test("accepts the common flags that a CI pipeline passes to every command", () => {
-    const flags = ["--format", "json", "--book", "prices.csv", "--fail-on", "hard"];
-    expect(parseArguments(["cluster", "--print", "script", ...flags])).toMatchObject({
-      name: "cluster",
-      print: "script"
-    });
-  });
+  test.each(["--format json", "--price-file prices.csv", "--fail-on hard"])(
+    "rejects %s, which it cannot use",
+    (flag) => {
+      expect(() => parseArguments(`cluster --print script ${flag}`.split(" "))).toThrow(flag.split(" ")[0]);
+    }
+  );
 });

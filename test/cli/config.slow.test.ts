@@ -24,7 +24,7 @@ describe("headroom config", () => {
   });
 
   test("--only sizing writes overlays with the priced instance types, and no scripts or variables", async () => {
-    const fleet = "--clusters 300 --provider aws --centralise-metrics true --format json";
+    const fleet = "--clusters 300 --provider aws --centralize-metrics true --format json";
     const files: ConfigFile[] = JSON.parse((await headroom(`config --only sizing ${fleet}`)).output).files;
     const {cost} = JSON.parse((await headroom(`plan ${fleet}`)).output);
     const pools = files.find(({path}) => path === "values/node-pools.yaml")?.text;
@@ -43,7 +43,7 @@ describe("headroom config", () => {
 
   test("generates files for the management cluster that --management-cluster selects", async () => {
     const fleet =
-      "--clusters 600 --provider aws --environments production:70%,test:30% --centralise-metrics true --with all";
+      "--clusters 600 --provider aws --environments production:70%,test:30% --centralize-metrics true --with all";
     const texts = async (id: string) => {
       const {files} = JSON.parse((await headroom(`config --format json ${fleet} --management-cluster ${id}`)).output);
       return new Map((files as ConfigFile[]).map(({path, text}) => [path, text]));

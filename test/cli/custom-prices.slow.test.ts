@@ -30,13 +30,13 @@ const cheap = "id,likely\nonprem/server-usd,43.75\nonprem/usd-per-kwh,0.2\n";
 
 describe("custom prices", () => {
   test("uses an implausible price but warns unless --confirm-prices lists it", async () => {
-    const {messages, month} = await runPlan("--book b.csv", cheap);
+    const {messages, month} = await runPlan("--price-file b.csv", cheap);
     expect(messages).toEqual([
       "Server: 43.75 USD is 1,000× lower than Headroom's 43,750 USD. If the price is correct, add --confirm-prices onprem/server-usd"
     ]);
     for (const confirmed of ["onprem/server-usd", "onprem/pue,onprem/server-usd", "all"])
-      expect(await runPlan(`--book b.csv --confirm-prices ${confirmed}`, cheap)).toEqual({messages: [], month});
-    expect((await runPlan("--book b.csv --confirm-prices onprem/pue", cheap)).messages).toHaveLength(1);
+      expect(await runPlan(`--price-file b.csv --confirm-prices ${confirmed}`, cheap)).toEqual({messages: [], month});
+    expect((await runPlan("--price-file b.csv --confirm-prices onprem/pue", cheap)).messages).toHaveLength(1);
   });
 
   test("warns about an implausible price in --prices", async () => {
@@ -51,13 +51,13 @@ describe("custom prices", () => {
     expect((await runPlan(`${quote}16000`, "")).messages).toEqual([]);
   });
 
-  test("reports which sheet of a --book workbook was read and which columns were ignored", async () => {
-    const {messages} = await runPlan("--book b.xlsx", "id,Who,likely\nonprem/server-usd,Ada,40000\n", [
+  test("reports which sheet of a --price-file workbook was read and which columns were ignored", async () => {
+    const {messages} = await runPlan("--price-file b.xlsx", "id,Who,likely\nonprem/server-usd,Ada,40000\n", [
       'the sheet "Quotes" was read'
     ]);
     expect(messages).toEqual([
-      '--book b.xlsx: the sheet "Quotes" was read',
-      '--book b.xlsx: ignored unknown column "Who"'
+      '--price-file b.xlsx: the sheet "Quotes" was read',
+      '--price-file b.xlsx: ignored unknown column "Who"'
     ]);
   });
 });

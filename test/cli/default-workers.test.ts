@@ -47,7 +47,7 @@ describe("four chosen workers", () => {
 
 test("four running workers pass with a warning", async () => {
   const nodes = "controlPlanes:3,controlPlaneVcpu:4,controlPlaneGiB:16,workers:4,workerVcpu:8,workerGiB:32";
-  const {failure, text} = await check(`plan --clusters 12 --own-nodes ${nodes} --fail-on hard`);
+  const {failure, text} = await check(`plan --clusters 12 --existing-nodes ${nodes} --fail-on hard`);
   expect(failure).toBe("");
   expect(text).toContain(WARNING);
 });

@@ -82,7 +82,7 @@ describe.each(cliCommandNames)("headroom %s --help", (command) => {
   });
 
   test("advises only flags that the command accepts", () => {
-    const [, flags = ""] = text.replace(/Formerly\s+--\S+/g, "").split(/^(?:Common flags|Flags):$/m);
+    const [, flags = ""] = text.split(/^(?:Common flags|Flags):$/m);
     const advised = [...flags.replace(/"headroom [^"]*"/g, "").matchAll(/ --([a-z-]+)/g)].map(([, flag]) => flag);
     expect(listAcceptedFlags(command)).toEqual(expect.arrayContaining(advised));
   });

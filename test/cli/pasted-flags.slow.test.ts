@@ -18,7 +18,7 @@ const findFlags = (text: string) =>
 
 describe.each([
   "--provider vsphere --clusters 200 --centralize-metrics true --horizon 6",
-  "--provider aws --clusters 300 --centralise-metrics true --commitment 1yr --set input/scrapeSeconds=15 --budget 900 --horizon 3",
+  "--provider aws --clusters 300 --centralize-metrics true --commitment 1yr --set input/scrapeSeconds=15 --budget 900 --horizon 3",
   "--clusters 300 --regions us,eu --layout single --management-clusters 1 --failover-reserve none --management-topology compact --survive region --rto-minutes 1 --max-blast-radius 25% --horizon 3"
 ])("after %s", (fleet) => {
   test("the flags of every design, saving and relaxation reproduce its TCO", async () => {

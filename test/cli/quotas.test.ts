@@ -41,7 +41,7 @@ describe("quota checks", () => {
     expect(messages.join()).toMatch(message);
   });
 
-  test.each(["--quota azure/cores:350", "--quota aws/vcpu:350", "--quota-each azure/vnets:0"])(
+  test.each(["--quota azure/cores:350", "--quota aws/vcpu:350", "--quota-usage azure/vnets:0"])(
     "rejects %s on Azure and lists the valid quota names",
     async (flags) => {
       const command = parseArguments(`plan --provider azure ${flags}`.split(" "));

@@ -91,14 +91,16 @@ describe("headroom plan", () => {
     const book = formatPriceBookCsv(await priceBook("onprem"));
     const expensiveBook = book.replace(/^(onprem\/server-usd,.*?,)35000,47900,71900,/m, "$135000,60000,71900,");
     expect(expensiveBook).not.toBe(book);
-    const custom = JSON.parse(await commandOutput("plan --clusters 60 --book mine.csv", {"mine.csv": expensiveBook}));
+    const custom = JSON.parse(
+      await commandOutput("plan --clusters 60 --price-file mine.csv", {"mine.csv": expensiveBook})
+    );
     const builtIn = JSON.parse(await commandOutput("plan --clusters 60"));
     expect(custom.cost.ownBook).toBe("mine.csv");
     expect(custom.cost.month.plan).toBeGreaterThan(builtIn.cost.month.plan);
     await expect(
-      commandOutput("plan --book bad.csv", {"bad.csv": book.replace(/,47900,/, ",-1,")})
+      commandOutput("plan --price-file bad.csv", {"bad.csv": book.replace(/,47900,/, ",-1,")})
     ).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[Error: --book bad.csv: row 2, column likely: must be a number of at least 0, got -1]`
+      `[Error: --price-file bad.csv: row 2, column likely: must be a number of at least 0, got -1]`
     );
   });
 });

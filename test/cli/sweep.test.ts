@@ -27,7 +27,7 @@ describe("headroom sweep", () => {
     const expensiveBook = book.replace(/^(onprem\/server-usd,.*?,)35000,47900,71900,/m, "$135000,60000,71900,");
     const monthlyCosts = ({lines}: {lines: readonly string[]}) => lines.map((line) => JSON.parse(line).usd_month);
     const custom = monthlyCosts(
-      await sweep("--clusters 60,70 --format ndjson --book mine.csv", {"mine.csv": expensiveBook})
+      await sweep("--clusters 60,70 --format ndjson --price-file mine.csv", {"mine.csv": expensiveBook})
     );
     const builtIn = monthlyCosts(await sweep("--clusters 60,70 --format ndjson"));
     expect(custom).toHaveLength(2);
@@ -35,8 +35,8 @@ describe("headroom sweep", () => {
   });
 
   test("rejects a custom price file with multiple price books", async () => {
-    const expectedError = "--book cannot be combined with multiple --price-book values";
-    await expect(sweep("--price-book onprem,aws --book mine.csv")).rejects.toThrow(expectedError);
+    const expectedError = "--price-file cannot be combined with multiple --price-book values";
+    await expect(sweep("--price-book onprem,aws --price-file mine.csv")).rejects.toThrow(expectedError);
   });
 });
 

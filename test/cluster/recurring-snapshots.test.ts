@@ -186,7 +186,7 @@ describe("recurring cluster snapshots", () => {
       const {run = "", env} =
         actionSteps({
           "inputs.package": "",
-          "inputs.snapshots || inputs.looks": "capacity",
+          "inputs.snapshots": "capacity",
           "inputs.scenario": "fleet.json",
           "inputs.fail-on": failOn,
           "inputs.token": "private",

@@ -98,7 +98,7 @@ describe("list import in headroom plan", () => {
       {hosts: 4, cores: 32, memoryGiB: 512, diskTB: 7.68},
       /all memory counts as available/
     ]
-  ])("--own-hosts groups the hosts in %j by size", async (source, ownHosts, note) => {
+  ])("--existing-hosts groups the hosts in %j by size", async (source, ownHosts, note) => {
     const {scenario, messages} = await importList("own-hosts", source);
     expect([scenario.ownHosts, messages]).toEqual([ownHosts, expect.stringMatching(note)]);
   });

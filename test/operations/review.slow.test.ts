@@ -219,17 +219,17 @@ describe("verify --cluster", () => {
     expect(await asksForVpcs(2, " --clusters 180")).toEqual([true, true]);
   });
 
-  test("lists each difference from the baseline plan (--made-by) with its likely cause", async () => {
+  test("lists each difference from the baseline plan (--baseline) with its likely cause", async () => {
     const snapshots = [snapshotOn(day(12), 140, [/database \d+/, "database 1900000000"])];
     const saved = {clusters: 100, machines: 2_200, platform: "flux", capiVersion: "v1.13"};
-    const {differences} = await runReview(snapshots, " --made-by plan.json", saved);
+    const {differences} = await runReview(snapshots, " --baseline plan.json", saved);
     expect(differences.filter((sentence) => !/Likely cause|probably/.test(sentence))).toEqual([]);
     expect(differences.join("\n")).toMatch(
       /^The management cluster has 140 workload clusters; the plan has 100.*\nThe platform is .*Argo CD.*Flux.*\nThe Cluster API version is v1.12; the plan has v1.13[\s\S]*The etcd quota is 2 GiB; the plan has 8 GiB.*\n.*size measured 1,900 MB.*needs defragmentation/
     );
   });
 
-  test("reports no differences for a cluster that matches the baseline plan (--made-by)", async () => {
+  test("reports no differences for a cluster that matches the baseline plan (--baseline)", async () => {
     const saved = {clusters: 140, machines: 3_080, platform: "argo-cd", capiVersion: "v1.12"};
     const {bought} = JSON.parse(
       (
@@ -251,7 +251,7 @@ describe("verify --cluster", () => {
       ["=2147483648", "=8589934592"],
       [/\napi-server .*/g, ""]
     );
-    expect((await runReview([snapshot], " --made-by plan.json", saved)).differences).toEqual([
+    expect((await runReview([snapshot], " --baseline plan.json", saved)).differences).toEqual([
       expect.stringMatching(/^No differences/)
     ]);
   });

@@ -311,7 +311,7 @@ describe("the npm package", () => {
     const [install, review] = actionSteps({
       "inputs.package": tarball,
       "inputs.scenario": "fleet.json",
-      "inputs.snapshots || inputs.looks": "",
+      "inputs.snapshots": "",
       "inputs.fail-on": "cost>10",
       "inputs.token": "secret",
       "inputs.manifests": "",

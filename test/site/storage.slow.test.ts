@@ -8,7 +8,7 @@ import {TODAY} from "./clock.js";
 import {getBox, waitUntilStable} from "./rendering.js";
 
 const QUERY = "?clusters=900&regions=us-west,eu&centraliseMetrics=true&provider=aws&start=2030-01-01&horizon=12";
-const FLAGS = `--clusters 900 --regions us-west,eu --centralise-metrics true --provider aws --start 2030-01-01 --horizon 12 --today ${TODAY}`;
+const FLAGS = `--clusters 900 --regions us-west,eu --centralize-metrics true --provider aws --start 2030-01-01 --horizon 12 --today ${TODAY}`;
 
 const findForecastColumn = (page: Page) => page.locator("#disks").getByRole("columnheader", {name: "By January 2030"});
 const readCsv = (csv: string) => csvParse(csv.slice(1));

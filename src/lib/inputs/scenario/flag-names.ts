@@ -1,9 +1,9 @@
-// Defines the standard names of flags and flag values whose released names are British or misleading. Help and output
-// show the standard names. The released names keep working, and files and links still use them.
+// Maps the stored names of settings and values, where they are British or misleading, to their standard names. Flags,
+// help and output use the standard names. Files and links accept both.
 
 import {type ScenarioInput, toFlagName} from "./fields.js";
 
-/** Maps each legacy flag name to the name that help and output show. Both names work. */
+/** Maps each stored name, written as a flag, to the flag's name. */
 const standardFlags: ReadonlyMap<string, string> = new Map([
   ["book", "price-file"],
   ["centralise-metrics", "centralize-metrics"],

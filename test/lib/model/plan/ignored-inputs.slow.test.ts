@@ -48,7 +48,7 @@ describe("an overridden setting", () => {
     ["--etcd-members 3 --pool control-plane=5", /uses 5 from .* control-plane=5/],
     ["--etcd-members 5 --basis guide --clusters 10", /uses 3 from the NKP scaling guide/],
     ["--pool canary/platform=3", /canary\/platform=3.*no canary/],
-    ["--pool canary/control-plane=3 --environments prod,test --upgrade-first all", /no canary/],
+    ["--pool canary/control-plane=3 --environments prod,test --upgrade-strategy all", /no canary/],
     [`${profiles} --profile-growth edge:100,dc:10 --to 500`, /set it to 500, .*edge:100 and dc:10.* ends at 110/],
     [`${profiles} --profile-growth edge:600 --to 500`, /set it to 500, .* ends at 600/],
     [`${profiles} --profile-growth edge:10%,dc:none --to 500`, /set it to 500/],

@@ -14,7 +14,7 @@ const SMALL = "--provider aws --platform argo-cd --clusters 20";
 const LARGER = "--provider aws --platform argo-cd --clusters 30";
 // Without lookahead, this fleet has a Prometheus pair, whose two sidecars each need an address.
 const FULL =
-  "--provider aws --platform argo-cd --clusters 100 --etcd-nodes own --centralise-metrics true --lookahead none";
+  "--provider aws --platform argo-cd --clusters 100 --etcd-nodes own --centralize-metrics true --lookahead none";
 const REPOSITORY = "git@git.acme.test:platform/fleet.git";
 
 /** An excerpt of the variables.sh that 0.2.0 wrote, after a user filled it in. */
