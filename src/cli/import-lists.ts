@@ -52,7 +52,7 @@ export async function importScenarioListsFromFiles(
       today: command.today ?? files.today,
       scenario: {...scenario, ...input},
       geography,
-      isLegacy: !isArgument,
+      resizesPlan: !isArgument,
       keepsRegions: regions !== undefined,
       keepsShares: command.hasShares ?? false,
       // As on the site, the argument's objects choose what no flag or saved plan does.

@@ -20,13 +20,13 @@ describe("cluster list import", () => {
     expect(notes.join()).toMatch(/"old".*Decommissioned/);
   });
 
-  test("reads a column of growth rates, unless a released command sets the fleet's growth", () => {
+  test("reads a column of growth rates, unless it resizes a plan that has its own", () => {
     const scenario = {classes: parseClusterProfiles("games:2:3:5,ci:1:3:5"), profileGrowth: ["games:40%"]};
     const text = "name,workload,nodes,annual_growth\na,games,8,80%\nb,games,8,80%\nc,ci,8,5%";
     expect(parseClusterList(text, operations, {scenario}).settings?.profileGrowth).toEqual(["games:80%", "ci:5%"]);
     expect(parseClusterList(text, operations).settings?.profileGrowth).toEqual(["a:80%", "b:80%", "c:5%"]);
-    const released = {isLegacy: true, scenario: {growthPercent: 30}};
-    expect(parseClusterList(text, operations, released).settings?.profileGrowth).toBeUndefined();
+    const resized = {resizesPlan: true, scenario: {growthPercent: 30}};
+    expect(parseClusterList(text, operations, resized).settings?.profileGrowth).toBeUndefined();
   });
 
   test("accepts both form labels and JSON field names as column headers", () => {

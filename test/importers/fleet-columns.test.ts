@@ -156,12 +156,9 @@ describe("the region", () => {
     expect(answered.fleet?.regions).toEqual({Boston: 2, Seattle: 1, Lisbon: 2});
   });
 
-  test("stays as released for --classes, with a warning", async () => {
+  test("is the same question for --classes", async () => {
     const {scenario, said} = await importList("classes", finding("business-area.csv"));
-    expect([scenario?.regions.map(({name}) => name), said]).toEqual([
-      ["Claims", "Billing"],
-      expect.stringContaining('(--columns "Computer center=region")')
-    ]);
+    expect([scenario, said]).toEqual([undefined, expect.stringContaining('(--columns "Computer center=region")')]);
   });
 
   test.each([
@@ -209,9 +206,9 @@ describe("a status", () => {
     expect(said).toContain('some rows need a count (--cells "Status=all")');
   });
 
-  test("keeps the released result of --classes, with a warning", async () => {
+  test("is the same question for --classes", async () => {
     const {scenario, said} = await importList("classes", list);
-    expect([scenario?.machines, said]).toEqual([16, expect.stringContaining('--cells "Status=degraded+live"')]);
+    expect([scenario, said]).toEqual([undefined, expect.stringContaining('--cells "Status=degraded+live"')]);
   });
 
   test.each([

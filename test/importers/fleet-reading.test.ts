@@ -50,22 +50,12 @@ describe("a size beside a cluster count", () => {
       expect((await importFleet(source, "--columns", choice)).said).toContain(`total: ${shown} machines`);
   });
 
-  test.each([
-    ["machine-totals.csv", 134_000, "3,100"],
-    ["saas-totals.csv", 557_000, "7,450"]
-  ])("keeps the released result of --classes %s, and warns in the JSON", async (name, machines, other) => {
-    const {output} = await commandLine("plan --classes a.csv --format json", {
-      "a.csv": readFileSync(finding(name), "utf8")
-    });
-    const {scenario, notices} = JSON.parse(output);
-    expect(scenario.machines).toBe(machines);
-    expect(notices[0]).toMatchObject({
-      code: "import-incomplete",
-      message: expect.stringContaining(`${other} machines`)
-    });
+  test("is the same question for --classes", async () => {
+    const files = {"a.csv": readFileSync(finding("machine-totals.csv"), "utf8")};
+    await expect(commandLine("plan --classes a.csv", files)).rejects.toThrow("140 clusters and 3,100 machines");
   });
 
-  test("is corrected in a released command by a total row", async () => {
+  test("is settled by a total row for --classes", async () => {
     const {scenario} = await importList("classes", `${FLEET_LISTS}/known/railway.csv`, "--columns", "Site=name");
     expect(scenario?.machines).toBe(282);
   });

@@ -47,7 +47,7 @@ export function locateRows(
   tables: InventoryImportLookupTables,
   options: InventoryImportOptions
 ): FleetLocation {
-  const {scenario = {}, keepsRegions, isLegacy} = options;
+  const {scenario = {}, keepsRegions, resizesPlan} = options;
   const placements = clusters.map(readPlacement).filter(({region}) => region);
   const isAllManaged = clusters.every((cluster) => cluster.row.isManaged && readPlacement(cluster).provider);
   if (!placements.length && isAllManaged && selectsProvider(options)) {
@@ -59,9 +59,9 @@ export function locateRows(
 
   const derived = deriveRegions(placements);
   const isChosen = table.layout.columns.some(({field, isExplicit}) => field === "region" && isExplicit && !table.tool);
-  // Release 0.10.0 replaced the regions of a saved plan only if the provider was known.
+  // Without a provider, a list's regions may be other names for the saved plan's, whose hardware is recorded by name.
   const isStated = isChosen || table.has("growth") || table.has("provider") || scenario.provider !== undefined;
-  const applies = isStated || !isLegacy || !hasSavedFleet(scenario);
+  const applies = isStated || !resizesPlan || !hasSavedFleet(scenario);
   // An exported fleet table starts with its home, and omits the regions that have no rows of their own.
   const isExported = table.has("growth") && table.has("largestWorkers");
   const keeps = {

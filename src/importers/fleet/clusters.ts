@@ -32,7 +32,6 @@ import {describeUncountable} from "./map-list.js";
 import {
   type Ambiguity,
   createQuestion,
-  describeAnswers,
   mergeChoices,
   OpenQuestionError,
   type Question
@@ -73,18 +72,11 @@ export function parseClusterList(
     );
   };
   const questions: Question[] = [];
-  const assumptions: string[] = [];
   const ask = (ambiguity: Ambiguity | undefined) => {
     if (!ambiguity) return;
     const question = createQuestion(ambiguity, count);
     if (ambiguity.chosen === undefined) throw new OpenQuestionError(question, tables);
     questions.push(question);
-    const params = {
-      answer: question.chosen?.label,
-      question: question.text,
-      answers: describeAnswers(question.answers, tables)
-    };
-    if (ambiguity.isAssumed) assumptions.push(formatInventoryImportMessage(tables, "clusters/assumed-answer", params));
   };
 
   const file = mapFleetFile(contents, tables, options);
@@ -97,13 +89,7 @@ export function parseClusterList(
     sheets: file.isChosen ? file.sheets : undefined,
     encoding: isDecoded ? options.encoding : undefined
   });
-  const converted = convertParts(
-    parts,
-    {...file, warnings: [...assumptions, ...(file.warnings ?? [])]},
-    choices,
-    tables,
-    options
-  );
+  const converted = convertParts(parts, file, choices, tables, options);
   return {...converted, questions: [...questions, ...converted.questions]};
 }
 

@@ -14,7 +14,7 @@ import {ALL, findStatusDoubt, toStatus} from "./status.js";
 function applyRule(ambiguity: Ambiguity, rule: string | undefined): Ambiguity | undefined {
   if (!rule) return ambiguity;
   const chosen = ambiguity.answers.findIndex(({choices}) => Object.values(choices.cells ?? {}).includes(rule));
-  return chosen < 0 ? undefined : {...ambiguity, chosen, isAssumed: false};
+  return chosen < 0 ? undefined : {...ambiguity, chosen};
 }
 
 /** Asks which of several columns for one count is today's. An answer ignores the others. */
@@ -64,8 +64,7 @@ const MAX_STATUS_ANSWERS = 3;
 export function askStatus(
   set: ColumnSet,
   {cells}: ColumnChoices,
-  tables: InventoryImportLookupTables,
-  {isLegacy}: InventoryImportOptions
+  tables: InventoryImportLookupTables
 ): Ambiguity | undefined {
   const doubt = findStatusDoubt(set);
   if (!doubt) return undefined;
@@ -85,14 +84,14 @@ export function askStatus(
     {label: `Also ${quote(others)}`, choices: {cells: mapHeadings(ALL, [column])}}
   ];
   const text = formatInventoryImportMessage(tables, "clusters/ask-status", {names: quoteHeadings([column])});
-  return applyRule({text, answers, ...(isLegacy && {chosen: subsets.length, isAssumed: true})}, cells[column.heading]);
+  return applyRule({text, answers}, cells[column.heading]);
 }
 
 /** Asks whether the regions are in the column whose heading says so, or in the one that holds places. */
 export function askRegion(
   rivals: readonly Column[],
   tables: InventoryImportLookupTables,
-  {isLegacy, keepsRegions}: InventoryImportOptions
+  {keepsRegions}: InventoryImportOptions
 ): Ambiguity | undefined {
   if (!rivals.length || keepsRegions) return undefined;
   return {
@@ -100,7 +99,6 @@ export function askRegion(
     answers: rivals.toReversed().map((column) => ({
       label: `${quoteHeadings([column])} (${formatTruncatedList([...new Set(column.filled)])})`,
       choices: {columns: mapHeadings("region", [column])}
-    })),
-    ...(isLegacy && {chosen: 1, isAssumed: true})
+    }))
   };
 }

@@ -119,12 +119,12 @@ export function mapFleetTable(
       askRegion(assignPlaces(set, options), tables, options)
     );
     assignTexts(set, tables, options);
-    if (!isToolOutput && !set.find("node")) ambiguities.push(askStatus(set, choices, tables, options));
+    if (!isToolOutput && !set.find("node")) ambiguities.push(askStatus(set, choices, tables));
   }
 
   const hasKnownHeadings = isFromObjects || isReleasedList(set);
   const isOtherList = !hasKnownHeadings && !Object.keys(choices.columns).length && findOtherKind(source, set, tables);
-  const countsClusters = Boolean(tool?.countsClusters && set.find("name")) && !options.isLegacy;
+  const countsClusters = Boolean(tool?.countsClusters && set.find("name"));
   const hasRequiredFields = isToolOutput
     ? Boolean(set.find("machines", "workers") && set.find("name", "nodePool", "group")) || countsClusters
     : isCountable(set) && !isOtherList;

@@ -67,13 +67,13 @@ export function assignPlaces(set: ColumnSet, options: InventoryImportOptions): C
 }
 
 function chooseRegion(set: ColumnSet, options: InventoryImportOptions): Column[] {
-  const {scenario = {}, isLegacy, keepsRegions} = options;
+  const {scenario = {}, resizesPlan, keepsRegions} = options;
   const isPlain = (column: Column) => REGION_HEADINGS.includes(column.words) && !column.per;
   const plain = set.listSpare().filter(isPlain);
   const planned = findHolding(set, scenario.regions);
   if (planned && (!plain.length || plain.includes(planned))) return [planned];
 
-  const keepsPlan = isLegacy && !keepsRegions && hasSavedFleet(scenario);
+  const keepsPlan = resizesPlan && !keepsRegions && hasSavedFleet(scenario);
   const candidates = [...new Set([...plain, ...(keepsPlan ? [] : listRegionCandidates(set, options))])];
   const known = candidates.filter((column) => holdsPlaces(column, options) || holdsStates(column, options));
   const isHeaded = (column: Column) => column.subject !== "state" && PLACE_SUBJECTS.includes(column.subject);

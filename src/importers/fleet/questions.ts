@@ -11,8 +11,6 @@ export interface Ambiguity {
   readonly answers: readonly Omit<Answer, "totals">[];
   /** The index of the answer that the reading uses. It is `undefined` if the user must choose. */
   readonly chosen?: number | undefined;
-  /** Whether the answer was assumed, to keep the result of a released command. */
-  readonly isAssumed?: boolean | undefined;
 }
 
 export interface Answer {

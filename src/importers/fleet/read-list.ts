@@ -79,8 +79,7 @@ export function readFleetTable(
   const regionHeadings = findRegionHeadings(set, source.title, options.geography);
   const sizer = new RowSizer(set, regionHeadings);
   const series = kind !== "node" && set.find("clusters") ? sizer.listSeries(table.rows) : [];
-  const keepsPerCluster = Boolean(options.isLegacy) && list.hasKnownHeadings;
-  const {scopes, doubtful, isOpen} = findScopes(series, set, {totalRows, title: source.title}, keepsPerCluster);
+  const {scopes, doubtful, isOpen} = findScopes(series, set, {totalRows, title: source.title});
   const all = kind === "node" ? countNodes(table.rows) : sizer.resize(table.rows, knownScopes ?? scopes);
   const isEmptySite = ({cell}: ParsedInventoryRow) => cell("clusters") === "0";
   const rows = markManaged(
@@ -101,7 +100,6 @@ export function readFleetTable(
     );
   const zeros = describeZeros(rows, list, tables);
   const [first] = doubtful;
-  const isAssumed = isOpen && keepsPerCluster;
 
   return {
     ...table,
@@ -133,7 +131,7 @@ export function readFleetTable(
     ],
     layout: {
       ...table.layout,
-      columns: table.layout.columns.map((column) => showScope(column, isOpen && !isAssumed ? new Map() : scopes))
+      columns: table.layout.columns.map((column) => showScope(column, isOpen ? new Map() : scopes))
     },
     ambiguity: first && {
       text: describe("ask-scope", {names: quoteHeadings(doubtful), isOne: doubtful.length === 1}),
@@ -141,8 +139,7 @@ export function readFleetTable(
         {label: "Per cluster", choices: {columns: answer("PerCluster")}},
         {label: "For the whole row", choices: {columns: answer("InRow")}}
       ],
-      chosen: isOpen && !isAssumed ? undefined : Number(scopes.get(first) === "row"),
-      isAssumed
+      chosen: isOpen ? undefined : Number(scopes.get(first) === "row")
     }
   };
 }

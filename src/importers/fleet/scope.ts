@@ -34,16 +34,11 @@ export function listStatedTotals(totalRows: readonly RawImportedTableRow[], {ind
 
 export const isClose = (a: number, b: number): boolean => Math.abs(a - b) <= 0.5;
 
-/**
- * Returns the scope of each size. The first evidence that applies decides.
- *
- * @param keepsPerCluster Whether release 0.10.0 accepted the command, and so read every size per cluster.
- */
+/** Returns the scope of each size. The first evidence that applies decides. */
 export function findScopes(
   series: readonly SizeSeries[],
   set: ColumnSet,
-  {totalRows, title}: {readonly totalRows: readonly RawImportedTableRow[]; readonly title: string},
-  keepsPerCluster: boolean
+  {totalRows, title}: {readonly totalRows: readonly RawImportedTableRow[]; readonly title: string}
 ): ScopeReading {
   const isControlPlane = ({column}: SizeSeries) => set.list(...CONTROL_PLANE_FIELDS).includes(column);
   const controlPlanes = series.filter(isControlPlane);
@@ -79,7 +74,7 @@ export function findScopes(
   for (const each of nodes) {
     const proven = prove(each);
     const chosen = findShared(readChosen, each);
-    const suggested = each.column.isTotal && !keepsPerCluster ? "row" : undefined;
+    const suggested = each.column.isTotal ? "row" : undefined;
     const isMain = !set.list("otherMachines").includes(each.column);
     if (!proven && isMain) doubtful.push(each.column);
     isOpen ||= isMain && !(chosen ?? proven ?? suggested);

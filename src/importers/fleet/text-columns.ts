@@ -101,7 +101,7 @@ const isRate = ({words, filled}: Column): boolean =>
   RATE_HEADING.test(words) && filled.every((cell) => "percent" in (parseProfileGrowth(cell) ?? {}) && cell !== "0");
 
 /** Finds the growth of each row. A bare number could be a rate or a target, so it counts only in an exported table. */
-function findGrowth(set: ColumnSet, {scenario = {}, isLegacy}: InventoryImportOptions): Column | undefined {
+function findGrowth(set: ColumnSet, {scenario = {}, resizesPlan}: InventoryImportOptions): Column | undefined {
   const isTable = set.find("name") && set.find("clusters");
   const holdsGrowth = ({cells}: Column) => cells.every((cell) => /^(?:|0|none|to \d.*|.*\d ?%)$/i.test(cell));
   const own = set.all.find(
@@ -110,7 +110,7 @@ function findGrowth(set: ColumnSet, {scenario = {}, isLegacy}: InventoryImportOp
   if (isTable && own) return own;
 
   const hasFleetGrowth = (scenario.growthPercent ?? scenario.to ?? scenario.mode) !== undefined;
-  const keepsGrowth = isLegacy && hasFleetGrowth && !scenario.profileGrowth?.length;
+  const keepsGrowth = resizesPlan && hasFleetGrowth && !scenario.profileGrowth?.length;
   return keepsGrowth
     ? undefined
     : set.listSpare().find((column) => isRate(column) && (!column.per || column.per === "year"));

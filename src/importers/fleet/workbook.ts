@@ -126,7 +126,6 @@ function mapWorkbook(
     return mapFleetTable(extended, tables, options, headings);
   });
 
-  const [first] = main;
   const readings = [
     [...main, ...joined],
     ...versions.map((version) => [version]),
@@ -139,9 +138,7 @@ function mapWorkbook(
     answers: readings.map((reading) => {
       const names = all.filter((sheet) => reading.some((candidate) => candidate.sheet === sheet));
       return {label: formatTruncatedList(listQuotedRowNames(names)), choices: {sheets: names.map(({name}) => name)}};
-    }),
-    // Earlier releases read the first sheet that had a list.
-    ...(options.isLegacy && first?.sheet.status === "likeliest" && {chosen: 0, isAssumed: true})
+    })
   };
   return {
     lists,

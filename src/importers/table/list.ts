@@ -67,11 +67,8 @@ export interface InventoryImportOptions extends ImportChoices {
   readonly edits?: Readonly<Record<string, RowEdit>>;
   /** Looks up the places in a cluster list. Without it, only headings identify regions, and none is located. */
   readonly geography?: Geography | undefined;
-  /**
-   * Whether a cluster list comes from --classes, whose released results must hold. It then assumes what it would
-   * otherwise ask, and keeps a saved plan's regions.
-   */
-  readonly isLegacy?: boolean;
+  /** Whether a list only resizes a saved plan, whose regions and growth stay. --classes does, as CI jobs need. */
+  readonly resizesPlan?: boolean;
   /** Whether the scenario's regions have shares that the user wrote, which replace a cluster list's own split. */
   readonly keepsShares?: boolean;
   /** Whether the scenario's regions take precedence over those in a cluster list. */
