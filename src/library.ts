@@ -303,7 +303,7 @@ export function links(scenario: ScenarioInput = {}, options: PlanOptions = {}): 
  * Plans every combination of some inputs, with one row per combination. Each row also has the values that were varied.
  *
  * @param axes The values of each input to vary. The last input varies fastest.
- * @param scenario The inputs that stay the same. Set `machinesPerCluster` to let the machines follow the clusters.
+ * @param scenario The inputs that stay the same. If it has both counts, its machines per cluster stay too.
  * @param options The date from which growth counts, and whether to add the TCO.
  * @throws Error if an input is invalid. The message names the field and the values it accepts.
  * @example

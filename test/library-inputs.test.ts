@@ -65,3 +65,16 @@ describe("the totals", () => {
     expect(sum(bom(input), ({vcpu}) => vcpu)).toBe(3 * 6);
   });
 });
+
+describe("a sweep over clusters", () => {
+  const listMachines = (scenario: ScenarioInput) =>
+    sweep({clusters: [150, 1_200]}, scenario).map((row) => row.machines);
+
+  test("keeps the machines per cluster of a returned scenario", () => {
+    expect(listMachines(plan({clusters: 300}).scenario)).toEqual([150 * 20, 1_200 * 20]);
+  });
+
+  test("keeps a number of machines that is given without clusters", () => {
+    expect(listMachines({machines: 6_000})).toEqual([6_000, 6_000]);
+  });
+});

@@ -22,7 +22,7 @@ import {separateResize} from "../inputs/scenario/fleet/overruled-rows.js";
 import {hasRegionalProfiles} from "../inputs/scenario/fleet/profiles.js";
 import type {ScenarioWithAlternatives} from "../inputs/scenario/link.js";
 import {locateRegions} from "../inputs/scenario/locate.js";
-import {mergeSettings} from "../inputs/scenario/machine-ratio.js";
+import {countMachines, mergeSettings} from "../inputs/scenario/machine-ratio.js";
 import {resizeRegionList} from "../inputs/scenario/resize-regions.js";
 import {omitResult} from "../inputs/scenario/saved-result.js";
 import {type FieldValidationError, formatFieldValidationError} from "../inputs/scenario/scenario.js";
@@ -182,17 +182,25 @@ function varyScenario(
   const varied: ScenarioInput = expandShortForms({...combination});
   const {regions, ...others} = varied;
   const resizesRegions = Number.isInteger(combination.regions) && namesRegions(scenario);
+  const base = scaleMachines(scenario, varied);
   const input = resizesRegions
     ? mergeVaried(
-        withVersion(resizeRegionList(validateSettings(scenario), validateScenario({regions}).regions?.length ?? 1)),
+        withVersion(resizeRegionList(validateSettings(base), validateScenario({regions}).regions?.length ?? 1)),
         others
       )
-    : mergeVaried(scenario, varied);
+    : mergeVaried(base, varied);
 
   const changesCloud = !("discountPercent" in varied) && ("priceBook" in varied || "provider" in varied);
   const losesDiscount =
     changesCloud && scenario.discountPercent && misplacesDiscount(validateSettings(scenario), validateSettings(input));
   return losesDiscount ? {...input, discountPercent: 0} : input;
+}
+
+/** Keeps the machines per cluster of a scenario that states both counts, as the CLI does. */
+function scaleMachines(scenario: ScenarioInput, {clusters}: ScenarioInput): ScenarioInput {
+  const {machines, clusters: stated, classes} = scenario;
+  if (typeof clusters !== "number" || typeof machines !== "number" || !stated || classes?.length) return scenario;
+  return {...scenario, machines: countMachines(clusters, machines / stated)};
 }
 
 const namesRegions = (scenario: ScenarioInput): boolean =>
