@@ -32,7 +32,7 @@ export function generateLibraryDeclarations(): string {
   const exported = [...extractDocumentedExports(readFileSync("src/library.ts", "utf8")), ...others];
   return [
     ...declareScenarioTypes(),
-    `/** A plan; its JSON Schema is headroom.plan/2. */\nexport interface PlanFile ${convertJsonSchemaToType(JSON.parse(readFileSync("schema/headroom.plan.2.json", "utf8")))}`,
+    declarePlanType(),
     `/** A limit is "hard" if exceeding it causes a failure, "advice" if it is a published maximum, and "policy" if you set it. */\nexport type LimitClass = ${classes};`,
     // The source calls this type LimitSeverity, and its published name must not change.
     "type LimitSeverity = LimitClass;",
@@ -40,6 +40,13 @@ export function generateLibraryDeclarations(): string {
       ({comment, code, isFunction}) => `${comment}\nexport ${isFunction ? "declare " : ""}${selectScenarioTypes(code)}`
     )
   ].join("\n\n");
+}
+
+function declarePlanType(): string {
+  const schema: JsonSchema = JSON.parse(readFileSync("schema/headroom.plan.3.json", "utf8"));
+  const scenario = {...schema.properties?.scenario, typeName: "StoredScenario"};
+  const type = convertJsonSchemaToType({...schema, properties: {...schema.properties, scenario}});
+  return `/** A plan; its JSON Schema is headroom.plan/3. */\nexport interface PlanFile ${type}`;
 }
 
 /** Declares the types of a scenario: as programs write it, and as Headroom returns it. */
@@ -116,9 +123,6 @@ const primitiveTypes: Readonly<Record<string, string>> = {
   null: "null"
 };
 
-/** This `$comment` marks a schema property that older stored plans can lack, but that the library always returns. */
-export const ADDED_FIELD_SCHEMA_COMMENT = "Plans that were stored before this field came lack it.";
-
 /**
  * Converts a JSON Schema to the source text of a TypeScript type, with its descriptions as doc comments.
  *
@@ -152,7 +156,7 @@ function convertObjectSchema({properties, required = [], additionalProperties}: 
   const inner = `${indent}  `;
   const lines = Object.entries(properties ?? {}).map(([key, schema]) => {
     const comment = schema.description ? `${inner}/** ${schema.description.replaceAll("*/", "* /")} */\n` : "";
-    const isRequired = required.includes(key) || schema.$comment === ADDED_FIELD_SCHEMA_COMMENT;
+    const isRequired = required.includes(key);
     return `${comment}${inner}readonly ${formatPropertyName(key)}${isRequired ? "" : "?"}: ${convertJsonSchemaToType(schema, inner)};\n`;
   });
   return `{\n${lines.join("")}${indent}}`;

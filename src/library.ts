@@ -19,8 +19,8 @@ import {findUnusableHardwareChoice} from "./lib/model/plan/unusable-hardware.js"
 import {findUnknownQuotaName} from "./lib/notices/open-quotas.js";
 import {type AssumptionRow, listAssumptionRows} from "./lib/outputs/assumption-rows.js";
 import type {BomRow, DesignRow, ForecastRow, SweepRow, TcoColumns} from "./lib/outputs/notebook-rows.js";
+import type {PlanFile} from "./lib/outputs/plan-file.js";
 import * as functions from "./lib/outputs/plan-functions.js";
-import type {PlanFile} from "./lib/outputs/released/plan-file.js";
 import {
   listBomRows,
   listDesignRows,
@@ -53,7 +53,7 @@ export type {
   SweepRow,
   TcoColumns
 } from "./lib/outputs/notebook-rows.js";
-export type {PlanFile} from "./lib/outputs/released/plan-file.js";
+export type {PlanFile} from "./lib/outputs/plan-file.js";
 
 /** Options for reading a fleet list. */
 export interface FleetOptions {
@@ -76,11 +76,14 @@ export interface ParsedFleet {
 
 /** Options for the functions that plan. */
 export interface PlanOptions {
-  /**
-   * The date to forecast from, in ISO format, such as 2027-01-31. `plan` and `planJson` require it if the scenario sets
-   * growth, such as `to`.
-   */
+  /** The date to forecast from, in ISO format, such as 2027-01-31. It defaults to the current date. */
   readonly today?: string;
+}
+
+/** Options for `plan` and `planJson`. */
+export interface PlanFileOptions extends PlanOptions {
+  /** Adds `demand`, `targets`, `quotas`, `failure` and `costLines`, as `--details` does. */
+  readonly details?: boolean;
 }
 
 /** Options for a sweep. */
@@ -143,34 +146,31 @@ export function parseFleet(text: string, options: FleetOptions = {}): ParsedFlee
 }
 
 /**
- * Sizes and prices the management plane of a fleet. The result includes the BOM, cost, limit utilization and the blast
- * radius of each failure. Each property is computed on first access, so reading the totals and the cost is much faster
- * than reading `summary`, `room` or `lasts`, which plan the fleet at many sizes.
+ * Sizes and prices the management plane of a fleet. Every field describes the BOM that the site shows. Each is computed
+ * on first access.
  *
  * @param scenario The inputs that differ from the defaults.
- * @param options The date to forecast from, if the scenario sets growth.
+ * @param options The date to forecast from, and whether to add the details.
  * @throws Error if an input is invalid. The message names the field and the values it accepts.
  * @example
- * const {summary, totals, cost} = plan({clusters: 300, machines: 6000, priceBook: "aws"});
+ * const {summary} = plan({clusters: 300, provider: "aws"});
+ * summary.nodes; // The number of management plane nodes.
  * summary.tcoUsd; // The TCO on the Overview page.
- * totals.nodes.plan; // The number of management plane nodes.
- * cost?.month.plan; // The amortized monthly cost in USD.
  */
-export function plan(scenario: ScenarioInput = {}, options: PlanOptions = {}): PlanFile {
+export function plan(scenario: ScenarioInput = {}, options: PlanFileOptions = {}): PlanFile {
   return functions.plan(source, scenario, options);
 }
 
 /**
- * Returns the plan as JSON text, identical to the output of `headroom plan --format json` and the site's download. It
- * also includes the P10 to P90 cost range, based on 500 simulations.
+ * Returns the plan as JSON text, identical to the output of `headroom plan --format json` and the site's download.
  *
  * @param scenario The inputs that differ from the defaults.
- * @param options The date to forecast from, if the scenario sets growth.
+ * @param options The date to forecast from, and whether to add the details.
  * @throws Error if an input is invalid. The message names the field and the values it accepts.
  * @example
  * planJson({clusters: 300, to: 500, by: "2028-12-01"}, {today: "2027-01-15"});
  */
-export function planJson(scenario: ScenarioInput = {}, options: PlanOptions = {}): string {
+export function planJson(scenario: ScenarioInput = {}, options: PlanFileOptions = {}): string {
   return functions.planJson(source, scenario, options);
 }
 
@@ -179,12 +179,11 @@ export function planJson(scenario: ScenarioInput = {}, options: PlanOptions = {}
  * and parameters with their sources.
  *
  * @param scenario The inputs that differ from the defaults.
- * @param path The location of the number in the plan. Use IDs for list items. A path into the first order starts
- *   with `firstOrder`. The TCO is `summary.tcoUsd`, and the capacity is `summary.capacityClusters`.
+ * @param path The location of the number in the plan, such as `summary.tcoUsd`. Use IDs for list items.
  * @param options The date from which growth counts. It defaults to the current date.
  * @throws Error if the path does not exist. The message names the invalid segment.
  * @example
- * const {value, formula, terms} = explain({clusters: 300}, "bill.mc1-control-plane.vcpu.plan");
+ * const {value, formula, terms} = explain({clusters: 300}, "bom.mc1-control-plane.vcpu");
  */
 export function explain(scenario: ScenarioInput, path: string, options: PlanOptions = {}): Explanation {
   return functions.explain(source, scenario, path, options);

@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
-import {parseArguments} from "../src/cli/arguments.js";
+import {formatFlagName, parseArguments} from "../src/cli/arguments.js";
 import {runCliCommand} from "../src/cli/run.js";
-import {type FieldKey, fieldKeys, scenarioFields, toFlagName} from "../src/lib/inputs/scenario/fields.js";
+import {type FieldKey, fieldKeys, scenarioFields} from "../src/lib/inputs/scenario/fields.js";
 import {parseScenarioFile} from "../src/lib/inputs/scenario/file.js";
 import {parseScenarioQuery} from "../src/lib/inputs/scenario/link.js";
 import {cliFiles, commandLine} from "./support/cli-files.js";
@@ -83,12 +83,12 @@ describe("invalid scenario input", () => {
       expect(input.edition).toBe("pro");
       const flags = query.split("&").map((part) => {
         const [key = "", value] = part.split("=");
-        return `--${toFlagName(key as FieldKey)}=${value}`;
+        return `${formatFlagName(key)}=${value}`;
       });
       const command = parseArguments(["plan", ...flags]);
       const ran = runCliCommand(command as Exclude<typeof command, {name: "help"}>, catalog, cliFiles());
       const [key = ""] = message.split(" ", 1);
-      await expect(ran).rejects.toThrowError(`--${toFlagName(key as FieldKey)}${message.slice(key.length)}`);
+      await expect(ran).rejects.toThrowError(`${formatFlagName(key)}${message.slice(key.length)}`);
     }
   });
 
@@ -100,8 +100,8 @@ describe("invalid scenario input", () => {
           if (key === "classes" && !value.includes(":"))
             await expect(commandLine(["plan", `--classes=${value}`])).rejects.toThrow(/^--classes .* such as edge:40/);
           else
-            expect(() => parseArguments(["plan", `--${toFlagName(key)}=${value}`])).toThrowError(
-              new RegExp(`^--${toFlagName(key)} must `)
+            expect(() => parseArguments(["plan", `${formatFlagName(key)}=${value}`])).toThrowError(
+              new RegExp(`^${formatFlagName(key)} must `)
             );
           const {problems} = parseScenarioQuery(`?${key}=${encodeURIComponent(value)}`, catalog);
           expect([value, problems.length, problems[0]?.startsWith(`${key} must `)]).toEqual([value, 1, true]);

@@ -10,7 +10,7 @@ import {withoutOrder} from "../src/lib/model/plan/bom-plan.js";
 import {type Plan, plan} from "../src/lib/model/plan/plan.js";
 import {splitBomUsageIntoCapiAndPlatform} from "../src/lib/model/plan/roll-up.js";
 import {listNotices} from "../src/lib/notices/plan-notices.js";
-import {formatDetailedBomCsv} from "../src/lib/outputs/released/plan-file.js";
+import {formatDetailedBomCsv} from "../src/lib/outputs/released/detailed-bom-csv.js";
 import {catalog, reference} from "./support/library.js";
 import {scenario} from "./support/scenarios.js";
 import {tries} from "./support/tries.js";

@@ -4,6 +4,7 @@ import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
 import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
 import {bom, designs, explain, forecast, plan, planJson, risk, sweep} from "../src/library.js";
+import {reopenPlanJson} from "./support/plan-json.js";
 
 describe("invalid input", () => {
   test.each<[ScenarioInput, RegExp]>([
@@ -48,7 +49,7 @@ describe("the totals", () => {
     {provider: "vsphere", clusters: 400, includeVmManagers: true}
   ])("of bom() are those of `bought` for %j", (input) => {
     const rows = bom(input);
-    const bought = plan(input).bought?.totals;
+    const bought = reopenPlanJson(planJson(input)).bought?.totals;
     expect(sum(rows, ({nodes}) => nodes)).toBe(bought?.instances.plan);
     expect(sum(rows, ({vcpu}) => vcpu)).toBeCloseTo(bought?.vcpu.plan ?? 0);
     expect(sum(rows, ({memoryGiB}) => memoryGiB)).toBeCloseTo(bought?.memoryGiB.plan ?? 0);
@@ -59,9 +60,9 @@ describe("the totals", () => {
     expect(addedGiB).toBeLessThan(20 * sum(rows, ({nodes}) => nodes));
   });
 
-  test("of a plan are the requirement, before sizes are rounded up to 2 vCPU", () => {
+  test("that explain() calls `totals` are the requirement, before sizes are rounded up to 2 vCPU", () => {
     const input: ScenarioInput = {provider: "vsphere", clusters: 10, vmSizes: ["any"]};
-    expect(plan(input).totals.vcpu.plan).toBe(3 * 5);
+    expect(explain(input, "totals.vcpu.plan").value).toBe(3 * 5);
     expect(sum(bom(input), ({vcpu}) => vcpu)).toBe(3 * 6);
   });
 });

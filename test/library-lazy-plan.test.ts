@@ -10,8 +10,7 @@ const fleet = {clusters: 40, provider: "aws", priceBook: "aws"} as const;
 
 describe("the library's plan", () => {
   test("serializes to the plan JSON, in the same order", () => {
-    const {costInterval, ...file} = JSON.parse(planJson(fleet, {today: "2027-01-15"}));
-    expect(costInterval).toBeDefined();
+    const file = JSON.parse(planJson(fleet, {today: "2027-01-15"}));
     expect(JSON.stringify(plan(fleet, {today: "2027-01-15"}))).toBe(JSON.stringify(file));
   });
 

@@ -45,9 +45,9 @@ describe("a version that is newer than the tables", () => {
   });
 
   test("is valid in the published schemas", () => {
-    const saved = {scenario: versions, plan: JSON.parse(planJson({...fleet, ...versions}))};
+    const saved = {"scenario.2": versions, "plan.3": JSON.parse(planJson({...fleet, ...versions}))};
     for (const [name, file] of Object.entries(saved)) {
-      const schema = JSON.parse(readFileSync(`schema/headroom.${name}.2.json`, "utf8"));
+      const schema = JSON.parse(readFileSync(`schema/headroom.${name}.json`, "utf8"));
       expect(new Ajv2020({strict: false}).validate(schema, file), name).toBe(true);
     }
   });

@@ -4,13 +4,15 @@ import {parseArguments} from "../src/cli/arguments.js";
 import {runCliCommand} from "../src/cli/run.js";
 import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
 import {formatScenarioFile} from "../src/lib/inputs/scenario/file.js";
+import {withVersion} from "../src/lib/inputs/scenario/file-version.js";
 import type {PlanCostBreakdown} from "../src/lib/model/cost/cost.js";
 import type {Plan} from "../src/lib/model/plan/plan.js";
-import {explain, parseScenario, plan, planJson, risk} from "../src/library.js";
+import {explain, type PlanFile, parseScenario, plan, planJson, risk} from "../src/library.js";
 import {recompute, summarizeCost, summarizeRecomputed} from "./recompute/recompute.js";
 import {cliFiles} from "./support/cli-files.js";
 import {catalog} from "./support/library.js";
-import {formatVectorPlan, type Vector, vectors, withoutVersion} from "./support/vectors.js";
+import {reopenPlanJson} from "./support/plan-json.js";
+import {formatVectorPlan, VECTOR_DATE, type Vector, vectors, withoutVersion} from "./support/vectors.js";
 
 const halves = ["us-east", "eu-west"].map((name) => ({name, share: 0.5}));
 const classes = [
@@ -44,18 +46,19 @@ describe("published test vectors", () => {
       .map(({id, title, url, date}) => ({id, title, url, date}));
     expect([...used].filter((id) => !sources.some((source) => source.id === id))).toEqual([]);
     const list = currentVectors.map((vector) => JSON.stringify(vector)).join(",\n");
-    const text = `{"schema": "headroom.vectors/1",\n"sources": ${JSON.stringify(sources)},\n"vectors": [\n${list}\n]}\n`;
+    const text = `{"schema": "headroom.vectors/2",\n"sources": ${JSON.stringify(sources)},\n"vectors": [\n${list}\n]}\n`;
     await expect(text).toMatchFileSnapshot("../schema/vectors.json");
   });
 
   test.each(vectors())("have the cost that an independent calculation gives for their BOM: $name", (vector) => {
-    const published = vector.plan as Plan;
+    const published = reopenPlanJson(formatVectorPlan(vector)) as unknown as Plan;
+    expect((vector.plan as PlanFile).summary.amortizedMonthlyUsd).toBe(published.cost?.month.plan);
     expect(summarizeCost(published.cost as PlanCostBreakdown)).toEqual(summarizeRecomputed(recompute(published)));
   });
 
   test("match the output of headroom plan byte for byte", async () => {
     for (const vector of currentVectors) {
-      const command = parseArguments(["plan", "--scenario", "fleet.json"]);
+      const command = parseArguments(["plan", "--scenario", "fleet.json", "--today", VECTOR_DATE]);
       if (command.name !== "plan") throw new Error("not a plan");
       const {output} = await runCliCommand(
         command,
@@ -70,12 +73,12 @@ describe("published test vectors", () => {
 describe("library API", () => {
   test("returns consistent results from plan(), explain() and risk()", () => {
     const scenario: ScenarioInput = {clusters: 100, priceBook: "aws"};
-    const {totals, cost} = plan(scenario);
-    expect(explain(scenario, "totals.nodes.plan").value).toBe(totals.nodes.plan);
+    const {summary} = plan(scenario);
+    expect(explain(scenario, "bought.totals.instances.plan").value).toBe(summary.nodes);
     const {results, draws} = risk(scenario, {draws: 200});
     expect(draws).toBe(200);
-    expect(results.month?.p10).toBeLessThan(cost?.month.plan ?? Number.NaN);
-    expect(results.month?.p90).toBeGreaterThan(cost?.month.plan ?? Number.NaN);
+    expect(results.month?.p10).toBeLessThan(summary.amortizedMonthlyUsd);
+    expect(results.month?.p90).toBeGreaterThan(summary.amortizedMonthlyUsd);
   });
 
   test("names the invalid field when plan() rejects a scenario", () => {
@@ -86,7 +89,7 @@ describe("library API", () => {
 
   test("runs the example in docs/api.md", () => {
     const [, example = ""] = readFileSync("docs/api.md", "utf8").match(/```js\nimport .*\n([^`]*)```/) ?? [];
-    const figures = "[totals.nodes.plan, cost.month.plan, value, limits[0].over]";
+    const figures = "[summary.nodes, summary.monthlyUsd, value, limits[0].over]";
     const run = new Function("explain", "parseScenario", "plan", "planJson", "risk", `${example}\nreturn ${figures};`);
     const [nodes, month, vcpu, over] = run(explain, parseScenario, plan, planJson, risk);
     expect(Math.min(nodes, month, vcpu)).toBeGreaterThan(0);
@@ -95,8 +98,9 @@ describe("library API", () => {
 });
 
 function buildVector(name: string, scenario: ScenarioInput): Vector {
-  const plan = JSON.parse(withoutVersion(planJson(scenario)));
-  return {name, scenario, sources: [...new Set(sourcesIn(plan))].sort(), plan};
+  const text = planJson(scenario, {today: VECTOR_DATE});
+  const sources = [...new Set(sourcesIn(reopenPlanJson(text)))].sort();
+  return {name, scenario: withVersion(scenario), sources, plan: JSON.parse(withoutVersion(text))};
 }
 
 /** Collects the value of every `source` key, at any depth. */

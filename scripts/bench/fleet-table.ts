@@ -32,7 +32,7 @@ export async function* benchmarkFleetTable(
   const planTimes = await measureAlternately(ROWS, isQuick ? 1 : 41, async (rows, round) => {
     const input = createTable(rows, round);
     const start = performance.now();
-    if (!plan(input).firstOrder?.cost) throw new Error("a plan has no cost");
+    if (!plan(input).limits.length) throw new Error("a plan has no limits");
     return performance.now() - start;
   });
   yield compare("Public plan()", planTimes);

@@ -86,10 +86,7 @@ export function serveWorkloads(model: Model): void {
   const forecast = (fleet: Fleet) =>
     model.forecastGrowth({...fleet, horizon: 36}, catalogs[fleet.priceBook], TODAY).money;
   const workloads = {
-    totals: (fleet: Fleet) => {
-      const {totals, cost} = model.library.plan(fleet);
-      return {totals, cost};
-    },
+    totals: (fleet: Fleet) => model.library.plan(fleet).limits,
     plan: (fleet: Fleet) => JSON.stringify(model.library.plan(fleet)),
     forecast,
     approved: forecast,

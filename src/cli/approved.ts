@@ -9,6 +9,7 @@ import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import type {Approval} from "../lib/inputs/scenario/approval.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {parseScenarioFile, validateScenario} from "../lib/inputs/scenario/file.js";
+import {planSchemaId} from "../lib/inputs/scenario/file-version.js";
 import {omitResult} from "../lib/inputs/scenario/saved-result.js";
 import {completeScenario, resolvePriceBookIds} from "../lib/inputs/scenario/scenario.js";
 import {resolveFleetSize} from "../lib/model/plan/prepare.js";
@@ -34,8 +35,13 @@ export async function readEarlierClaim(
   const text = await readScenarioText(file, files);
   const {input, earlierRelease} = parseScenarioFile(text, catalog);
   if (!earlierRelease) return undefined;
-  const {lasts} = parseJson(extractSettingsDocument(text)) as {lasts?: {bought?: unknown}};
-  return {input, capacity: typeof lasts?.bought === "number" ? lasts.bought : undefined};
+  const {schema, summary, lasts} = parseJson(extractSettingsDocument(text)) as {
+    schema?: unknown;
+    summary?: {capacityClusters?: unknown};
+    lasts?: {bought?: unknown};
+  };
+  const capacity = schema === planSchemaId ? summary?.capacityClusters : lasts?.bought;
+  return {input, capacity: typeof capacity === "number" ? capacity : undefined};
 }
 
 /** Returns a copy of a scenario in which the file's plan is approved. */

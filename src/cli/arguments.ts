@@ -389,11 +389,12 @@ function readFlag(flag: string, text: string, command: ParsedCommand): Partial<P
 /**
  * Lists the given flags that require a specific output format, each with that format. For example, --rows requires CSV.
  */
-function impliedFormats({neededBy, rows, details}: ParsedCommand): {flag: string; format: string}[] {
+function impliedFormats({name, format, neededBy, rows, details}: ParsedCommand): {flag: string; format: string}[] {
+  const isDetailedJson = name === "plan" && format === "json";
   return [
     ...(neededBy ? [{flag: "--needed-by", format: "order"}] : []),
     ...(rows ? [{flag: "--rows", format: "csv"}] : []),
-    ...(details ? [{flag: "--details", format: "table"}] : [])
+    ...(details && !isDetailedJson ? [{flag: "--details", format: "table"}] : [])
   ];
 }
 

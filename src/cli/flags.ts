@@ -151,7 +151,7 @@ export const cliFlagDefinitions = {
   details: {
     ...switchFlag("plan bom grow layouts")`
       Add the action plan, per-node requirements, optional tiers, cost breakdown, all limits, quotas and notes. Implies
-      --format table.`,
+      --format table. With --format json, it adds demand, targets, quotas, failure and costLines.`,
     helpByCommand: {
       bom: "Add each node pool, with its disk targets and cost. Implies --format table.",
       grow: "Add limits, purchase periods, the order schedule and payments by year. Implies --format table.",

@@ -6,14 +6,13 @@ import {summarizeLedger} from "../lib/analyses/designs/assessment/ledger-summary
 import {findForecastMisses} from "../lib/analyses/designs/assessment/requirements.js";
 import {explainPlanValueInAnyLayout} from "../lib/analyses/designs/candidates/explain.js";
 import {describeEffect} from "../lib/analyses/explain/effects.js";
-import {toPlanV2} from "../lib/analyses/explain/plan-v2.js";
 import {forecastGrowth, type GrowthForecast} from "../lib/analyses/growth/forecast.js";
 import {explainJsonPath} from "../lib/analyses/growth/json-paths.js";
 import {getFirstOrder} from "../lib/analyses/growth/orders/pending.js";
 import {forecastGrowthWithP90Budget} from "../lib/analyses/risk/budget.js";
 import {listSimulationOutcomes} from "../lib/analyses/risk/outcomes.js";
 import {listUncertainModelParameters} from "../lib/analyses/risk/parameters.js";
-import {simulateCostPercentiles, simulatePlanRisk} from "../lib/analyses/risk/risk.js";
+import {simulateCostPercentiles, simulatePlanRisk, toSizedFleet} from "../lib/analyses/risk/risk.js";
 import {computeOutcomeSensitivity, planAtParameterExtremes} from "../lib/analyses/risk/sensitivity.js";
 import {findTestedMachinesEffect} from "../lib/analyses/risk/tested-machines.js";
 import {formatPlanLink, recordResult} from "../lib/analyses/saved/record.js";
@@ -24,7 +23,7 @@ import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {getProviderMetadata} from "../lib/inputs/catalog/vocabulary.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {completeScenario} from "../lib/inputs/scenario/scenario.js";
-import {type BomPlan, planBom, withoutOrder} from "../lib/model/plan/bom-plan.js";
+import {type BomPlan, planBom} from "../lib/model/plan/bom-plan.js";
 import {plan} from "../lib/model/plan/plan.js";
 import {formatBomWithPurchases} from "../lib/outputs/bom.js";
 import {formatPlanComparisonCsv, formatPlanDiffPullRequestComment} from "../lib/outputs/compare.js";
@@ -32,9 +31,10 @@ import {formatPlanComparisonReport} from "../lib/outputs/compare-text.js";
 import {formatMissedRequirements} from "../lib/outputs/designs.js";
 import {formatExplanationJson, formatExplanationTree} from "../lib/outputs/explanation.js";
 import {formatPurchaseOrderCsv} from "../lib/outputs/order.js";
+import {buildPlanFile, formatPlanJson} from "../lib/outputs/plan-file.js";
 import {formatPlanReport} from "../lib/outputs/plan-text.js";
+import {formatDetailedBomCsv} from "../lib/outputs/released/detailed-bom-csv.js";
 import {buildExportedGrowthForecast} from "../lib/outputs/released/exported-forecast.js";
-import {buildPlanFile, formatDetailedBomCsv} from "../lib/outputs/released/plan-file.js";
 import {toJsonForm} from "../lib/outputs/released/scenario-json.js";
 import {formatMonteCarloResultsCsv, formatSensitivityCsv, formatUncertainParametersCsv} from "../lib/outputs/risk.js";
 import {formatMonteCarloReport} from "../lib/outputs/risk-text.js";
@@ -94,7 +94,8 @@ export async function runCliCommand(
   for (const warning of command.warnings ?? []) files.log(warning);
   const call = await createCliInvocation(command, catalog, files);
   const {json, output = "", ...result} = call.addImportWarnings((await handlers[command.name]?.(call, command)) ?? {});
-  return {over: "", ...result, output: json ? formatJsonOutput(json) : output};
+  const formatJson = command.name === "plan" ? formatPlanJson : formatJsonOutput;
+  return {over: "", ...result, output: json ? formatJson(json) : output};
 }
 
 async function runPlan(call: CliInvocation): Promise<PartialCommandResult> {
@@ -106,10 +107,8 @@ async function runPlan(call: CliInvocation): Promise<PartialCommandResult> {
   const {opening, over} = reachVerdict(checkBom(bomPlan, catalog, call), call, () =>
     forecastGrowth(input, catalog, call.today)
   );
-  if (call.command.format === "json") {
-    const interval = simulateCostPercentiles(withoutOrder(current), catalog);
-    return {json: buildPlanFile(bomPlan, catalog, interval, call.today), over};
-  }
+  if (call.command.format === "json")
+    return {json: buildPlanFile(bomPlan, catalog, call.today, call.command.details), over};
   if (call.command.format === "scenario") {
     const result = recordResult(bomPlan, forecastGrowth(input, catalog, call.today).money?.tco);
     return {output: await formatShortScenario(input, result, call), over};
@@ -255,7 +254,8 @@ async function runRisk(call: CliInvocation): Promise<PartialCommandResult> {
   // The VM limit can only be at risk if instances cannot be added.
   const {vmManager} = getProviderMetadata(completeScenario(given, catalog).provider);
   const needsFixedInstances = vmManager && outcome === `limit/${vmManager.limit}` && given.vmManagerScope === undefined;
-  const input: ScenarioInput = needsFixedInstances ? {...given, vmManagerScope: "management-cluster"} : given;
+  const settings: ScenarioInput = needsFixedInstances ? {...given, vmManagerScope: "management-cluster"} : given;
+  const input = toSizedFleet(settings, catalog);
   if (needsFixedInstances) call.files.log(`--outcome ${outcome} assumes one ${vmManager.name} per management cluster.`);
 
   const uncertainty = resolveMonteCarloSettings(
@@ -264,7 +264,7 @@ async function runRisk(call: CliInvocation): Promise<PartialCommandResult> {
   );
   const simulation = simulatePlanRisk(input, catalog, uncertainty);
   const {plan: planned, parameters, limits, seed, draws, dataVersion} = simulation.risk;
-  printIgnoredInputs(planned, call.files);
+  printIgnoredInputs(plan(settings, catalog), call.files);
 
   const outcomeLabel = listSimulationOutcomes(simulation.risk).find((candidate) => candidate.outcome === outcome);
   if (!outcomeLabel)
@@ -276,13 +276,15 @@ async function runRisk(call: CliInvocation): Promise<PartialCommandResult> {
   );
   const {bars: tornado, correlations} = sensitivity;
   const testedMachines =
-    outcome === "month" && format !== "csv" ? findTestedMachinesEffect(input, catalog, call.today) : undefined;
+    outcome === "month" && format !== "csv" ? findTestedMachinesEffect(settings, catalog, call.today) : undefined;
 
   if (format === "json")
     return {
       json: {
         ...simulation.risk,
-        plan: toPlanV2(planned, catalog),
+        plan: undefined,
+        sizedForClusters: planned.scenario.clusters,
+        sizedForMachines: planned.scenario.machines,
         outcome,
         tornado,
         correlations,
@@ -292,7 +294,7 @@ async function runRisk(call: CliInvocation): Promise<PartialCommandResult> {
   if (format === "table")
     return {output: `${formatMonteCarloReport(simulation.risk, sensitivity, outcomeLabel, catalog, testedMachines)}\n`};
 
-  const permalink = formatPlanLink(planBom(input, catalog));
+  const permalink = formatPlanLink(planBom(settings, catalog));
   const origin = {seed, draws, scenario: planned.scenario.name, permalink, data_version: dataVersion};
   if (rows === "results") return {output: formatMonteCarloResultsCsv(simulation.risk, origin)};
   if (rows === "tornado") return {output: formatSensitivityCsv(sensitivity, outcomeLabel, origin)};

@@ -7,7 +7,8 @@ import {parseLocalizedNumber} from "../lib/common/text/numbers.js";
 import {throwInvalidValue, unwrapParseResult, withErrorPrefix} from "../lib/common/text/parse.js";
 import {getDeploymentConfigParameterValue} from "../lib/inputs/catalog/flags.js";
 import type {PriceBook, PriceBookId} from "../lib/inputs/catalog/price-books.js";
-import {type FieldKey, type ScenarioInput, toFlagName} from "../lib/inputs/scenario/fields.js";
+import type {FieldKey, ScenarioInput} from "../lib/inputs/scenario/fields.js";
+import {modernizeLegacyFlagName} from "../lib/inputs/scenario/flag-names.js";
 import {serializeFieldValue} from "../lib/inputs/scenario/link.js";
 import {mergeSettings} from "../lib/inputs/scenario/machine-ratio.js";
 import {findOverrideProblem} from "../lib/inputs/scenario/overrides/validate.js";
@@ -68,7 +69,7 @@ export async function runSweepCommand(call: CliInvocation): Promise<PartialComma
       .filter(({points, requestedCount: requested}) => points.length < requested)
       .map(
         ({flag, text, points, requestedCount: requested}) =>
-          `--${flag} ${text} has only ${formatCount(points.length, "distinct values")} out of the ${requested} requested`
+          `--${modernizeLegacyFlagName(flag)} ${text} has only ${formatCount(points.length, "distinct values")} out of the ${requested} requested`
       ),
     ...(errors() ? [`${formatCount(errors(), "rows")} could not be planned. See the "error" column.`] : [])
   ];
@@ -177,7 +178,9 @@ export function buildSweepJobManifest({grid, ...job}: JobInput, tables: Deployme
 
 /** Returns the CLI flags that rerun a `headroom sweep` with all settings inline, so that it needs no input files. */
 export function formatSweepFlags(grid: SweepGrid): string[] {
-  const axes = grid.axes.map(({flag, text}) => `--${flag}=${text}`);
-  const fixed = listFixedSweepFields(grid).map((key) => `--${toFlagName(key)}=${serializeFieldValue(key, grid.fixed)}`);
+  const axes = grid.axes.map(({flag, text}) => `--${modernizeLegacyFlagName(flag)}=${text}`);
+  const fixed = listFixedSweepFields(grid).map(
+    (key) => `${formatFlagName(key)}=${serializeFieldValue(key, grid.fixed)}`
+  );
   return [...axes, ...fixed];
 }

@@ -5,7 +5,7 @@ import {html} from "htl";
 import {explainPlanOrBomNumberAtPath} from "../lib/analyses/bom/explain.js";
 import {explainPlanValueInAnyLayout} from "../lib/analyses/designs/candidates/explain.js";
 import {describeEffect} from "../lib/analyses/explain/effects.js";
-import {explainJsonPath, isKeyFigurePath, toJsonPath} from "../lib/analyses/growth/json-paths.js";
+import {explainJsonPath, isKeyFigurePath} from "../lib/analyses/growth/json-paths.js";
 import {convertDollarAmountsInText, getDisplayCurrency} from "../lib/common/text/currency.js";
 import {formatQuantity, formatUpToTenDecimals, upperFirst} from "../lib/common/text/format.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
@@ -121,7 +121,7 @@ function render(): void {
       activePath === "summary.tcoUsd"
         ? html`<p class="aside site-only"><a href=${`${getSiteRootUrl()}pages/cost.html#payments`} onclick=${() => panel.close()}>See the payments by year</a></p>`
         : "",
-      renderPaths(explanation, toJsonPath(activePath, registered.plan))
+      renderPaths(explanation, activePath)
     );
   } catch {
     title.textContent = "This value is no longer in the plan"; // The inputs changed after the number was clicked.

@@ -17,8 +17,9 @@ import {plan} from "../../src/lib/model/plan/plan.js";
 import {describePlanCost, formatPlanHeadline} from "../../src/lib/notices/headline.js";
 import {describeManagementClusterCount} from "../../src/lib/notices/summary.js";
 import {formatForecastReport} from "../../src/lib/outputs/growth.js";
+import {buildPlanFile} from "../../src/lib/outputs/plan-file.js";
 import {formatPlanReport} from "../../src/lib/outputs/plan-text.js";
-import {buildPlanFile, formatDetailedBomCsv} from "../../src/lib/outputs/released/plan-file.js";
+import {formatDetailedBomCsv} from "../../src/lib/outputs/released/detailed-bom-csv.js";
 import {sumBomByTier} from "../support/bom-subtotals.js";
 import {scenarioPresets} from "../support/presets.js";
 import {catalogs as books, toOption} from "../support/priced.js";
@@ -35,9 +36,8 @@ type ValueByOutput = Readonly<Record<string, number | undefined>>;
 function collectValues(input: ScenarioInput, withFailures: boolean): Readonly<Record<string, ValueByOutput>> {
   const catalog = books[resolvePriceBookId(input)];
   const planned = plan(input, catalog);
-  const json = JSON.parse(
-    JSON.stringify(withFailures ? buildPlanFile(withoutOrder(planned), catalog, undefined, TODAY, true) : planned)
-  );
+  const json = JSON.parse(JSON.stringify(planned));
+  const file = buildPlanFile(withoutOrder(planned), catalog, TODAY, true);
   const csv = csvParse(formatDetailedBomCsv(withoutOrder(planned), catalog, "").slice(1));
   const inCsv = (column: string) => csv.reduce((sum, row) => sum + Number(row[column]), 0);
   const twice = [1, 2].map((name) => ({name: String(name), ...toOption(planned), catalog}));
@@ -76,7 +76,7 @@ function collectValues(input: ScenarioInput, withFailures: boolean): Readonly<Re
     ...(withFailures && {
       unmanaged: {
         failure: analyzeZoneClusterAndRegionOutages(planned, catalog).rows[1]?.unmanaged.clusters,
-        json: json.failure.rows[1].unmanaged.clusters,
+        json: file.failure?.rows[1]?.unmanaged.clusters,
         comparison: compared.find(({id, figure}) => id === "management-cluster" && figure === "clustersUnmanaged")
           ?.values[0]?.plan
       }

@@ -6,7 +6,8 @@ import {resolvePriceBookId} from "../../src/lib/inputs/scenario/scenario.js";
 import {withoutOrder} from "../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../src/lib/model/plan/plan.js";
 import {formatPurchaseOrderCsv} from "../../src/lib/outputs/order.js";
-import {formatDetailedBomCsv, formatPlanJson} from "../../src/lib/outputs/released/plan-file.js";
+import {buildPlanFile} from "../../src/lib/outputs/plan-file.js";
+import {formatDetailedBomCsv} from "../../src/lib/outputs/released/detailed-bom-csv.js";
 import {operations} from "../support/library.js";
 import {catalogs as books, toOption} from "../support/priced.js";
 import {withServices} from "../support/scenarios.js";
@@ -40,7 +41,7 @@ describe("monthly cost", () => {
         memo: option?.plan.cost?.month.plan,
         order: Number(total?.["Sum a month (USD)"]),
         bill: Number(line?.total_usd_month),
-        json: JSON.parse(formatPlanJson(withoutOrder(planned), catalog, undefined, "2026-12-17", true)).cost.month.plan
+        json: buildPlanFile(withoutOrder(planned), catalog, "2026-12-17").summary.amortizedMonthlyUsd
       };
       const month = planned.cost?.month.plan;
       expect([input, costs]).toEqual([input, {layouts: month, memo: month, order: month, bill: month, json: month}]);

@@ -156,7 +156,7 @@ describe("an insurer's two data centers", () => {
   });
 
   test("do not claim to survive a region whose recovery needs more hardware", async () => {
-    const {failure} = JSON.parse((await plan.run("plan --format json")).output);
+    const {failure} = JSON.parse((await plan.run("plan --format json --details")).output);
     expect(describeFailureTolerance(failure, plan.catalog)).toContain(
       "a region fails, recovery requires more hardware"
     );
@@ -210,7 +210,7 @@ describe("a hosting provider's control planes on Hetzner", () => {
 test("the failure summary gives the shortfall of a zone failure, until the plan has a reserve for it", async () => {
   const plan = openPlan({clusters: 600}, TODAY);
   const summarize = async (changes: ScenarioInput) => {
-    const {failure} = JSON.parse((await plan.change(changes).run("plan --format json")).output);
+    const {failure} = JSON.parse((await plan.change(changes).run("plan --format json --details")).output);
     return {
       text: describeFailureTolerance(failure, plan.catalog),
       vcpu: findWorstFailure(failure, "site").missing.vcpu

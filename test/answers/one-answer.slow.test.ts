@@ -4,10 +4,11 @@
 import {sum} from "d3-array";
 import {csvParse} from "d3-dsv";
 import {expect, test} from "vitest";
+import {formatFlagName} from "../../src/cli/arguments.js";
 import {buildBom} from "../../src/lib/analyses/bom/bom.js";
 import {createPlannerQueryService} from "../../src/lib/analyses/queries/service.js";
 import {getDisplayCurrency} from "../../src/lib/common/text/currency.js";
-import {fieldKeys, type ScenarioInput, toFlagName} from "../../src/lib/inputs/scenario/fields.js";
+import {fieldKeys, type ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {formatScenarioQuery, parseScenarioQuery, serializeFieldValue} from "../../src/lib/inputs/scenario/link.js";
 import {resolvePriceBookId} from "../../src/lib/inputs/scenario/scenario.js";
 import {planBom} from "../../src/lib/model/plan/bom-plan.js";
@@ -47,20 +48,19 @@ function readLibrary({written, today}: AgreementCase): Readings {
   const rows = library.bom(scenario, {today});
   const {clusters = 0, ...fixed} = scenario;
   const [swept] = library.sweep({clusters: [clusters]}, fixed, {today});
-  const {outlook, room, actions, firstOrder, bought} = library.plan(scenario, {today});
+  const {summary} = library.plan(scenario, {today});
   return {
     nodes: {bom: sum(rows, ({nodes}) => nodes), sweep: swept?.nodes},
     vcpu: {
       bom: sum(rows, ({vcpu}) => vcpu),
       sweep: swept?.vcpu,
-      plan: (firstOrder?.bought ?? bought)?.totals.vcpu.plan,
-      explain: library.explain(scenario, `${firstOrder ? "firstOrder." : ""}bought.totals.vcpu.plan`, {today}).value
+      plan: summary.vcpu,
+      explain: library.explain(scenario, "bought.totals.vcpu.plan", {today}).value
     },
     monthly: {bom: sumUsd(rows, ({monthlyUsd}) => monthlyUsd), sweep: Math.round(swept?.monthlyUsd ?? 0)},
-    ...(scenario.sizedFor === "first-order" && {upfront: {bom: sumUsd(rows, ({upfrontUsd}) => upfrontUsd)}}),
-    // The plan has an outlook only if the scenario sets growth.
-    ...(outlook?.money && {tco: {plan: Math.round(outlook.money.tco)}, actions: {plan: actions}}),
-    jsonCapacity: {plan: room.enough}
+    upfront: {bom: sumUsd(rows, ({upfrontUsd}) => upfrontUsd), plan: Math.round(summary.upfrontUsd)},
+    tco: {plan: Math.round(summary.tcoUsd)},
+    capacity: {plan: summary.capacityClusters}
   };
 }
 
@@ -75,7 +75,7 @@ async function readCli(flags: readonly string[], {today, saved}: AgreementCase):
   const bom = readCsv(await run("plan --format bom"));
   const sumBom = (column: string) => sumUsd(bom, (row) => Number(row[column]));
   const detailed = readCsv(await run("plan --format csv"));
-  const {outlook, room, actions, firstOrder} = JSON.parse(await run("plan --format json"));
+  const {summary} = JSON.parse(await run("plan --format json"));
   const [swept] = readCsv(await run("sweep"));
 
   return {
@@ -87,14 +87,11 @@ async function readCli(flags: readonly string[], {today, saved}: AgreementCase):
     tco: {
       table: readNumber(table, /^\S+ TCO +\$([\d,]+)/m),
       grow: Math.round(JSON.parse(await run("grow --format json")).money.tco),
-      ...(firstOrder && {firstOrder: Math.round(firstOrder.tco)}),
-      ...(outlook && {json: Math.round(outlook.money.tco)})
+      json: Math.round(summary.tcoUsd)
     },
-    capacity: {table: readNumber(table, /Capacity:\s([\d,]+)\scluster/) || null},
-    jsonCapacity: {json: room.enough},
+    capacity: {table: readNumber(table, /Capacity:\s([\d,]+)\scluster/) || null, json: summary.capacityClusters},
     nextOrder: {table: readOrder(table.slice(table.search(/^Next order:$/m)))},
-    schedule: {grow: await run("grow --rows schedule")},
-    ...(outlook && {actions: {json: actions}})
+    schedule: {grow: await run("grow --rows schedule")}
   };
 }
 
@@ -122,7 +119,7 @@ async function readSite({input: settings, today}: AgreementCase): Promise<Readin
 
 const toFlags = (input: ScenarioInput): string[] =>
   fieldKeys.flatMap((key) =>
-    input[key] === undefined ? [] : `--${toFlagName(key)}=${serializeFieldValue(key, input)}`
+    input[key] === undefined ? [] : `${formatFlagName(key)}=${serializeFieldValue(key, input)}`
   );
 
 test.each(cases.map((draw, index) => [index, draw] as const))("scenario %d has one answer", async (_index, draw) => {

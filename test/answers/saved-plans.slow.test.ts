@@ -2,7 +2,6 @@
 
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
-import {getPlanValueAtPath} from "../../src/lib/analyses/explain/explain.js";
 import * as library from "../../src/library.js";
 import {commandOutput} from "../support/cli-files.js";
 
@@ -25,41 +24,26 @@ describe("a plan with a target date, eight months later", () => {
   });
 
   test("keeps it in a plan file whose scenario has no start date", async () => {
-    const file = JSON.parse(await save("json"));
-    const older = {...file, version: 14, scenario: {...file.scenario, start: "auto"}};
+    const {schema: _, saved: _saved, ...scenario} = JSON.parse(await save("json")).scenario;
+    // Up to version 14, only the forecast recorded the start date.
+    const older = {
+      schema: "headroom.plan/2",
+      version: 14,
+      scenario: {...scenario, start: "auto"},
+      outlook: {from: scenario.start}
+    };
     expect(await countClusters("--scenario saved.json", JSON.stringify(older))).toBe(1);
   });
 
   test("keeps it in the library", async () => {
     for (const scenario of [JSON.parse(await save("json")).scenario, JSON.parse(await save("scenario"))])
-      expect(library.plan(scenario, {today: "2027-09-01"}).management.clusters).toBe(1);
+      expect(library.plan(scenario, {today: "2027-09-01"}).summary.managementClusters).toBe(1);
   });
 });
 
 test("the library keeps the management cluster of a scenario from a 0.6.0 plan", () => {
   const scenario = JSON.parse(readFileSync("test/fixtures/plan-scenario-0.6.0.json", "utf8"));
-  const count = (changes: object) => library.plan({...scenario, ...changes}, {today: "2026-12-31"}).management.clusters;
+  const count = (changes: object) =>
+    library.plan({...scenario, ...changes}, {today: "2026-12-31"}).summary.managementClusters;
   expect([{}, {version: 13}, {lookahead: "horizon"}].map(count)).toEqual([1, 1, 2]);
-});
-
-describe("the plan JSON of a first order", () => {
-  const fleet = {clusters: 300, sizedFor: "first-order"} as const;
-  const file = library.plan(fleet);
-
-  test("has the order for a year of 20% growth, and its approval", () => {
-    expect(file.firstOrder).toMatchObject({clusters: 360, machines: 7_200, tco: file.approval?.tco ?? 0});
-    expect(file.cost).toEqual(library.plan({clusters: 300}).cost);
-  });
-
-  test.each(["cost.month.plan", "bought.totals.vcpu.plan", "totals.nodes.plan"])(
-    "explains %s at both levels",
-    (path) => {
-      const values = [path, `firstOrder.${path}`].map((each) => [
-        library.explain(fleet, each).value,
-        getPlanValueAtPath(file, each.split("."), each)
-      ]);
-      for (const [explained, stored] of values) expect(explained).toBe(stored);
-      expect(values[1]).not.toEqual(values[0]);
-    }
-  );
 });

@@ -99,15 +99,15 @@ describe("today's plan", () => {
 
   test("orders nothing when it is reopened, and keeps its TCO", async () => {
     const saved = await save();
-    const {outlook, approval} = await reopen("", saved);
+    const {summary, purchases, approval} = await reopen("", saved);
     expect(approval.order).toEqual([]);
-    expect(outlook.money.atStart).toBe(0);
-    expect(outlook.money.tco).toBeCloseTo(JSON.parse(saved).outlook.money.tco, 0);
+    expect([summary.upfrontUsd, sum(purchases, (row: {upfrontUsd: number}) => row.upfrontUsd)]).toEqual([0, 0]);
+    expect(summary.tcoUsd).toBeCloseTo(JSON.parse(saved).summary.tcoUsd, 0);
     expect((await run("plan --fail-on hard", saved)).over).toBe("");
     expect((await run("grow --fail-on hard", saved)).over).toBe("");
   });
 
-  test("keeps a chosen instance type, even without a forecast", async () => {
+  test("keeps a chosen instance type, even without growth settings", async () => {
     const saved = await save("--clusters 300 --provider aws --pool control-plane=3:m6i.2xlarge");
     expect((await run("plan --fail-on hard", saved)).over).toBe("");
   });
@@ -152,8 +152,8 @@ describe("today's plan", () => {
   });
 });
 
-describe("a plan without a forecast", async () => {
-  const saved = await commandOutput("plan --clusters 120 --provider aws --today 2026-12-31");
+describe("an earlier plan without a forecast", () => {
+  const saved = JSON.stringify({...JSON.parse(aws), date: "2026-12-31"});
   const report = async (file: string) => {
     const line = "plan --approved saved.json --today 2028-06-15 --format table";
     return (await commandOutput(line, {"saved.json": file})).replace(/\s+/g, " ");
@@ -163,11 +163,8 @@ describe("a plan without a forecast", async () => {
     expect(await report(saved)).toContain("approved on December 31, 2026");
   });
 
-  test.each([
-    ["this release", JSON.stringify({...JSON.parse(saved), date: undefined})],
-    ["release 0.4.0", aws]
-  ])("from %s claims no approval or delivery date if it records none", async (_, file) => {
-    const text = await report(file);
+  test("claims no approval or delivery date if it records none", async () => {
+    const text = await report(aws);
     expect(text).toContain("approved on an unknown date");
     expect(text).not.toMatch(/June 15, 2028|approved for delivery/);
   });

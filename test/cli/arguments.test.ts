@@ -23,7 +23,7 @@ describe("default output format", () => {
   });
 
   test("a flag that implies a format, such as --details, conflicts with any other --format", () => {
-    expect(() => parse("plan --details --format json")).toThrow("--details requires --format table");
+    expect(() => parse("grow --details --format json")).toThrow("--details requires --format table");
     expect(() => parse("grow --rows months --format table")).toThrow("--rows requires --format csv");
     expect(() => parse("plan --details --needed-by 2027-06-01")).toThrow("--details requires --format table");
   });

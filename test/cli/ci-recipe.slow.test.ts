@@ -91,8 +91,8 @@ describe("the manual's CI recipe", () => {
     writeFileSync(join(cwd, "fleet.json"), scenario);
     expect(await run({run: approve, env: {}}, "2026-12-31")).toMatchObject({status: 0});
 
-    const {approval, firstOrder} = JSON.parse(git(cwd, "show", "HEAD:./approved.json"));
-    expect([approval.date, approval.clusters[0], firstOrder.clusters]).toEqual(["2026-12-31", 600, 720]);
+    const {approval, summary} = JSON.parse(git(cwd, "show", "HEAD:./approved.json"));
+    expect([approval.date, approval.clusters[0], summary.sizedForClusters]).toEqual(["2026-12-31", 600, 720]);
   });
 
   test("runs every week, and on the day on which a deadline's month begins", () => {

@@ -4,6 +4,7 @@ import type {ConfigFile} from "../../src/operations/config/config-file.js";
 import {generateConfigFiles} from "../../src/operations/config/files.js";
 import {commandLine} from "../support/cli-files.js";
 import {etcdVersions, kubernetesVersions} from "../support/config-context.js";
+import {reopenPlanJson} from "../support/plan-json.js";
 import {pricedContextFor} from "../support/priced-context.js";
 
 const headroom = (args: string, files: Partial<CliEnvironment> = {}) => commandLine(args, {}, files);
@@ -26,9 +27,10 @@ describe("headroom config", () => {
   test("--only sizing writes overlays with the priced instance types, and no scripts or variables", async () => {
     const fleet = "--clusters 300 --provider aws --centralize-metrics true --format json";
     const files: ConfigFile[] = JSON.parse((await headroom(`config --only sizing ${fleet}`)).output).files;
-    const {cost} = JSON.parse((await headroom(`plan ${fleet}`)).output);
+    const {cost} = reopenPlanJson((await headroom(`plan ${fleet}`)).output);
     const pools = files.find(({path}) => path === "values/node-pools.yaml")?.text;
-    for (const {chosen} of cost.fits) expect(pools).toContain(`instanceType: ${chosen.plan.instance}`);
+    expect(cost?.fits.length).toBeGreaterThan(0);
+    for (const {chosen} of cost?.fits ?? []) expect(pools).toContain(`instanceType: ${chosen.plan?.instance}`);
     expect(files.map(({path}) => path)).toEqual(expect.arrayContaining(["values/thanos.yaml", "alerts.yaml"]));
     expect(files.filter(({language, text}) => language === "shell" || /\$\{[A-Z]/.test(text))).toEqual([]);
   });

@@ -23,7 +23,7 @@ async function runPlan(args: string, text: string, notes: readonly string[] = []
     catalog,
     cliFiles({readTable: table, book: async () => builtInBook, log: (message) => messages.push(message)})
   );
-  return {messages, month: JSON.parse(output).cost.month.plan as number};
+  return {messages, month: JSON.parse(output).summary.amortizedMonthlyUsd as number};
 }
 
 const cheap = "id,likely\nonprem/server-usd,43.75\nonprem/usd-per-kwh,0.2\n";

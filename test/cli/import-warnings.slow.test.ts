@@ -54,9 +54,9 @@ describe("the flags of a mismatch", () => {
     "--provider gcp --regions a,b --region-clusters a:6,b:6",
     "--provider gcp --regions a,b --region-clusters a:6,b:6 --region-machines a:24,b:24"
   ])("give hosted control planes their nodes after %j", async (flags) => {
-    const {scenario, bill} = await followAdvice(`${hosted} ${flags}`);
+    const {scenario, bom} = await followAdvice(`${hosted} ${flags}`);
     expect(scenario).toMatchObject({...inStockholm, hostedControlPlanes: "hypershift", clusters: 12, machines: 48});
-    expect(bill).toContainEqual(expect.objectContaining({role: "hosted-control-planes"}));
+    expect(bom).toContainEqual(expect.objectContaining({tier: "Hosted control planes"}));
   });
 
   test("replace the regions of a hybrid scenario", async () => {

@@ -13,8 +13,8 @@ test.each(["", "--hosts existing", "--hosts new", "--hosts new --server 16x64"])
     const words = `${command} ${advice.split("--price-file with ")[1]}`
       .split(/ +/)
       .map((word) => word.replace("''", ""));
-    const {cost} = JSON.parse(await commandOutput(words));
+    const {summary} = JSON.parse(await commandOutput(words));
     // Three control plane nodes and a spare need four servers.
-    expect(cost.upfront.plan).toBe(4 * 9_000);
+    expect(summary.upfrontUsd).toBe(4 * 9_000);
   }
 );

@@ -7,6 +7,7 @@ import {formatPriceBookCsv} from "../../src/lib/model/cost/custom-price-book.js"
 import {commandOutput} from "../support/cli-files.js";
 import {helpText} from "../support/help.js";
 import {priceBook} from "../support/library.js";
+import {reopenPlanJson} from "../support/plan-json.js";
 import {aws as priced} from "../support/priced.js";
 
 describe("headroom risk", () => {
@@ -22,6 +23,15 @@ describe("headroom risk", () => {
     expect(result.limits).toEqual(JSON.parse(JSON.stringify(risk.limits)));
     expect(result.outcome).toBe("month");
     expect(result.tornado.map(({parameter}: {parameter: string}) => parameter)).toContain("input/clusters");
+  });
+
+  test("simulates the fleet that the first order is sized for", async () => {
+    const flags = "--clusters 300 --sized-for first-order";
+    const result = JSON.parse(await commandOutput(`risk ${flags} --draws 100`));
+    const {limits} = JSON.parse(await commandOutput(`plan ${flags}`));
+    // A year of 20% growth.
+    expect(result).toMatchObject({schema: "headroom.risk/2", sizedForClusters: 360, sizedForMachines: 7_200});
+    expect(result.limits[0]).toMatchObject({id: limits[0].id, plan: limits[0].utilization});
   });
 });
 
@@ -77,7 +87,7 @@ describe("headroom plan", () => {
   });
 
   test("uses the selected price book and commitment", async () => {
-    const onAws = JSON.parse(await commandOutput("plan --clusters 60 --price-book aws --commitment 3yr"));
+    const onAws = reopenPlanJson(await commandOutput("plan --clusters 60 --price-book aws --commitment 3yr"));
     expect(onAws.cost).toMatchObject({currency: "USD", priceBook: "aws", commitment: "3yr", ownBook: ""});
   });
 
@@ -95,8 +105,8 @@ describe("headroom plan", () => {
       await commandOutput("plan --clusters 60 --price-file mine.csv", {"mine.csv": expensiveBook})
     );
     const builtIn = JSON.parse(await commandOutput("plan --clusters 60"));
-    expect(custom.cost.ownBook).toBe("mine.csv");
-    expect(custom.cost.month.plan).toBeGreaterThan(builtIn.cost.month.plan);
+    expect(custom.scenario.ownBook).toBe("mine.csv");
+    expect(custom.summary.amortizedMonthlyUsd).toBeGreaterThan(builtIn.summary.amortizedMonthlyUsd);
     await expect(
       commandOutput("plan --price-file bad.csv", {"bad.csv": book.replace(/,47900,/, ",-1,")})
     ).rejects.toThrowErrorMatchingInlineSnapshot(
@@ -152,7 +162,6 @@ describe("headroom explain", () => {
 
   test.each([
     ["summary.tcoUsd", "tcoUsd"],
-    ["firstOrder.tco", "tcoUsd"],
     ["summary.capacityClusters", "capacityClusters"]
   ])("explains %s as plan JSON has it", async (path, key) => {
     const flags = "--clusters 60 --sized-for first-order --format json";

@@ -2,8 +2,11 @@
 
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
+import {formatUsd} from "../../src/lib/common/text/format.js";
 import type {PlanBomLine} from "../../src/lib/model/base/bill.js";
 import {commandLine} from "../support/cli-files.js";
+import {reopenPlanJson} from "../support/plan-json.js";
+import {readRecords} from "../support/released.js";
 
 const TODAY = "--today 2027-01-12";
 const file = (version: number, settings: object) => ({
@@ -43,7 +46,7 @@ describe("a plan file from 0.8.0", () => {
 
   function listHardware(text: string): unknown[] {
     const plan = JSON.parse(text);
-    const {bought, cost} = plan.firstOrder ?? plan;
+    const {bought, cost} = plan.schema === "headroom.plan/3" ? reopenPlanJson(text) : (plan.firstOrder ?? plan);
     const pools = bought.lines.filter(({managementCluster}: PlanBomLine) => managementCluster);
     return [...pools, ...cost.hosts].map((line) => [
       line.lineId ?? line.server,
@@ -72,7 +75,7 @@ describe("a file whose count 0.9.0 kept", () => {
     });
 
   test.each([{}, {clusters: 287}, {saved: {...kept.saved, tco: 1}}])("keeps it after edit %#", async (edit) => {
-    expect(JSON.parse((await open(edit)).output).management.clusters).toBe(3);
+    expect(JSON.parse((await open(edit)).output).summary.managementClusters).toBe(3);
   });
 
   test.each([
@@ -107,7 +110,7 @@ describe("a plan file from 0.8.0 whose count prices chose", () => {
   const files = {"saved.json": JSON.stringify(content)};
   const count = async (flags: string, texts: Record<string, string> = files) => {
     const {output, said} = await commandLine(`plan --scenario saved.json --format json ${TODAY} ${flags}`, texts);
-    return {count: JSON.parse(output).management.clusters, said: said.join("\n"), output};
+    return {count: JSON.parse(output).summary.managementClusters, said: said.join("\n"), output};
   };
 
   test("keeps its count, also after it is saved again in either format", async () => {
@@ -128,16 +131,25 @@ describe("a plan file from 0.8.0 whose count prices chose", () => {
   });
 });
 
-test("the notice for an earlier plan file compares the cost of the BOM that is printed", async () => {
-  const flags = `--clusters 300 --provider vsphere --centralize-metrics true --set rule/alert-metrics=0 --hosts new --sized-for first-order ${TODAY}`;
-  const {saved: _, ...plan} = JSON.parse((await commandLine(`plan ${flags} --format json`)).output);
-  const {said} = await commandLine(`plan --scenario saved.json --format table ${TODAY}`, {
-    "saved.json": JSON.stringify({...plan, version: 15})
+describe("the notice for an earlier plan file compares the cost of its BOM", () => {
+  const listNotices = async (plan: object) =>
+    (await commandLine(`bom --scenario saved.json ${TODAY}`, {"saved.json": JSON.stringify(plan)})).said.join("\n");
+
+  test("which plan/2 has in its first order", async () => {
+    const plan = readRecords<{firstOrder?: {cost: {month: {plan: number}}}}>("plans-0.8.0").find(
+      (each) => each.firstOrder
+    );
+    expect(await listNotices(plan ?? {})).toContain(
+      `was ${formatUsd(plan?.firstOrder?.cost.month.plan ?? 0)} and is now`
+    );
   });
 
-  const [today, order] = [plan, plan.firstOrder].map(
-    ({cost}) => `$${Math.round(cost.month.plan).toLocaleString("en-US")}`
-  );
-  expect(order).not.toBe(today);
-  expect(said.join("\n")).toContain(`was ${order} and is now ${order}.`);
+  test("which plan/3 has in its summary", async () => {
+    const plan = JSON.parse(
+      (await commandLine(`plan --clusters 300 --hosts new --sized-for first-order ${TODAY}`)).output
+    );
+    const usd = formatUsd(plan.summary.amortizedMonthlyUsd);
+    const earlier = {...plan, scenario: {...plan.scenario, version: 18, saved: undefined}};
+    expect(await listNotices(earlier)).toContain(`was ${usd} and is now ${usd}.`);
+  });
 });

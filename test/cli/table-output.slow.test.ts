@@ -1,6 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {formatTerminalTable, measureDisplayWidth, wrapText} from "../../src/lib/common/text/terminal.js";
 import {commandOutput} from "../support/cli-files.js";
+import {reopenPlanJson} from "../support/plan-json.js";
 
 // A PromQL string cannot be wrapped, so the series query has a line of its own.
 const longLines = (text: string) =>
@@ -65,9 +66,9 @@ describe("plan --format table", () => {
 
   test("totals the purchased instance sizes, not the required sizes", async () => {
     const flags = "--clusters 600 --provider aws --horizon 1";
-    const {bought, totals} = JSON.parse(await commandOutput(`plan ${flags}`));
+    const {bought, totals} = reopenPlanJson(await commandOutput(`plan ${flags}`));
     const [, row = ""] = /^Required today(.*)$/m.exec(await commandOutput(`plan --format table ${flags}`)) ?? [];
-    const {instances, vcpu, memoryGiB} = bought.totals;
+    const {instances, vcpu, memoryGiB} = bought?.totals ?? expect.fail("The plan has no prices");
 
     expect(memoryGiB.plan).toBeGreaterThan(totals.memoryGiB.plan);
     expect(row.replaceAll(",", "").trim().split(/ +/, 3).map(Number)).toEqual(

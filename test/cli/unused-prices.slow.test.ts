@@ -58,8 +58,8 @@ describe("a missing price book", () => {
   });
 
   test("is reported for a plan from 0.8.0, which named it only in its cost", async () => {
-    const saved = JSON.parse((await run("plan --clusters 30 --provider aws --price-file acme.csv")).output);
-    const old = JSON.stringify({...saved, version: 15, saved: undefined, scenario: {...saved.scenario, ownBook: ""}});
+    const saved = {schema: "headroom.plan/2", version: 15, scenario: {...scenario, ownBook: ""}};
+    const old = JSON.stringify({...saved, cost: {ownBook: "acme.csv"}});
     expect((await run("bom --scenario old.json", {"old.json": old})).log).toContain('"acme.csv" is not loaded');
   });
 });
@@ -91,8 +91,8 @@ describe("the price book in a saved web page", () => {
     ["is used", "plan", 0.04],
     ["gives way to --price-file", "plan --price-file other.csv", 0.02]
   ])("%s", async (_, args, usd) => {
-    const {output, all} = await open(args);
-    const {lines} = JSON.parse(output).cost;
+    const {output, all} = await open(`${args} --format json --details`);
+    const lines = JSON.parse(output).costLines;
     expect(lines.find(({item}: {item: string}) => item === "gp3/capacity").unitPrice.plan).toBe(usd);
     expect(all).not.toContain(MISSING);
   });

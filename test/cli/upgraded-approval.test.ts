@@ -9,7 +9,7 @@ describe("a Flux plan on AWS", async () => {
   const files = {"fleet.json": JSON.stringify(fleet)};
   const approve = async (flags: string, version: number) => {
     const plan = JSON.parse(await commandOutput(`plan --scenario fleet.json --today 2027-01-15 ${flags}`, files));
-    return {...plan, version, scenario: {...plan.scenario, overrides: {}}, saved: undefined};
+    return {...plan, scenario: {...plan.scenario, version, overrides: {}, saved: undefined}};
   };
   const check = async (approved: object, flags = "") => {
     const command = "compare fleet.json fleet.json --approved approved.json --fail-on hard --today 2027-01-20";
@@ -23,7 +23,7 @@ describe("a Flux plan on AWS", async () => {
   test("names the earlier release, its capacity, the pool and the resource", async () => {
     const approved = await approve(LESS_CPU, 17);
     expect(await check(approved)).toContain(
-      `An earlier release of Headroom approved it for ${approved.lasts.bought} clusters, but this release sizes it differently, and finds too little platform worker CPU`
+      `An earlier release of Headroom approved it for ${approved.summary.capacityClusters} clusters, but this release sizes it differently, and finds too little platform worker CPU`
     );
   });
 

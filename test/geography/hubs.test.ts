@@ -115,7 +115,7 @@ describe("a SaaS fleet with EU data residency", async () => {
 test("a residency group's metrics stay in it, or the plan says that they leave", () => {
   const cities = inCities(["Chicago", "Paris", "Milan"]);
   const fleet: ScenarioInput = {clusters: 300, centraliseMetrics: true, residency: ["Paris+Milan"], ...cities};
-  const buckets = plan(fleet).bill.filter(({role}) => role === "object-storage");
+  const buckets = plan(fleet).bom.filter(({objectStorageTB}) => objectStorageTB > 0);
   expect(buckets.map(({region}) => region)).toEqual(["global", expect.stringMatching(/Paris|Milan/)]);
   expect(listCodes(fleet)).not.toContain("metrics-residency");
   expect(listCodes({...fleet, layout: "multi"})).toContain("metrics-residency");

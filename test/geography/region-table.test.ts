@@ -91,7 +91,7 @@ test("listing the automatic hubs changes no figure, and a limit replaces the lis
   const input = {...plants, maxRttMs: 200};
   const listed = apply(input, setHubRule("listed", toFleet(input)));
   expect(listed.hubs).toEqual(["Frankfurt", "Chicago"]);
-  expect(plan(listed).totals).toEqual(plan(input).totals);
+  expect(plan(listed).bom).toEqual(plan(input).bom);
   expect(listHubs(apply(manufacturer, setHubRule(2, toFleet(manufacturer))))).toHaveLength(2);
 });
 
@@ -136,7 +136,7 @@ describe("a region's cells", () => {
   test("add a region without changing the bill", () => {
     const added = apply(three, addRegion(complete(three)));
     expect(countRegionClusters(complete(added))).toEqual([50, 30, 20, 0]);
-    expect(plan(added).totals).toEqual(plan(three).totals);
+    expect(plan(added).bom).toEqual(plan(three).bom);
   });
 
   test("split a region among a list of names", () => {

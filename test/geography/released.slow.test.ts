@@ -28,6 +28,7 @@ import {getCatalog} from "../sizing-properties/fleets.js";
 import {commandLine} from "../support/cli-files.js";
 import {catalog} from "../support/library.js";
 import {inCities, locate} from "../support/places.js";
+import {reopenPlanJson} from "../support/plan-json.js";
 import {readLines, readRecords} from "../support/released.js";
 import {openParsed, SAVED_ON, withRecord} from "../support/saved-plans.js";
 
@@ -108,7 +109,7 @@ describe("a plan from release 0.10.0", () => {
   test.each(plans)("keeps them with its flags and the former placement and limit: $flags", async ({flags, regions}) => {
     const {output} = await commandLine(`plan ${flags} ${FORMER_FLAGS} --format json`, {}, files);
     const kept: readonly {name: string; managementClusters: number; managedFrom: string}[] =
-      listRegionsAcrossEnvironments(JSON.parse(output).management);
+      listRegionsAcrossEnvironments(reopenPlanJson(output).management);
     expect(kept.map(({name, managementClusters, managedFrom}) => [name, managementClusters, managedFrom])).toEqual(
       regions.map((region) => region.slice(0, 3))
     );
@@ -255,7 +256,7 @@ f,Tokyo,25,3,6`;
   const run = async (line: string, texts: Record<string, string>) =>
     (await commandLine(`plan ${flags} ${line}`, texts, {today: TODAY})).output;
   const listHubs = (json: string): string[] =>
-    JSON.parse(json).management.regions.map(({managedFrom}: {managedFrom: string}) => managedFrom);
+    JSON.parse(json).regions.map(({managedFrom}: {managedFrom: string}) => managedFrom);
 
   test("keeps each region at its hub when a changed list is imported", async () => {
     const line = "--classes list.csv --management-regions 3";
@@ -268,8 +269,8 @@ f,Tokyo,25,3,6`;
   test("keeps a chosen count that several environments share", async () => {
     const line = "--clusters 300 --regions a,b,c,d,e,f --environments production:0.7,test:0.3 --management-clusters 5";
     const approved = await run(line, {});
-    const {firstOrder} = JSON.parse(await run(`${line} --approved approved.json`, {"approved.json": approved}));
-    expect(JSON.parse(approved).firstOrder.management.clusters).toBe(5);
-    expect(firstOrder.management.clusters).toBe(5);
+    const {summary} = JSON.parse(await run(`${line} --approved approved.json`, {"approved.json": approved}));
+    expect(JSON.parse(approved).summary.managementClusters).toBe(5);
+    expect(summary.managementClusters).toBe(5);
   });
 });

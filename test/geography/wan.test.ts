@@ -17,7 +17,7 @@ import {onprem} from "../support/priced.js";
 const today = "2027-01-04";
 const toFleet = (input: ScenarioInput) => createFleet(input, onprem, today);
 const listWanLines = (input: ScenarioInput) =>
-  (plan(input, {today}).cost?.lines ?? []).filter(({item}) => item === "WAN bandwidth");
+  (plan(input, {today, details: true}).costLines ?? []).filter(({item}) => item === "WAN bandwidth");
 
 const two: ScenarioInput = {clusters: 200, centraliseMetrics: true, hosts: "new", ...inCities(["London", "Paris"])};
 
@@ -29,7 +29,7 @@ describe("the WAN price", () => {
   test("adds its price for each Mbit/s of peak bandwidth", () => {
     const lines = listWanLines({...two, wanPrice: 12});
     const mbps = sum(lines, ({quantity}) => quantity.plan);
-    const getMonthly = (input: ScenarioInput) => plan(input, {today}).cost?.month.plan ?? Number.NaN;
+    const getMonthly = (input: ScenarioInput) => plan(input, {today}).summary.amortizedMonthlyUsd;
     expect(mbps).toBeGreaterThan(1);
     expect(getMonthly({...two, wanPrice: 12}) - getMonthly(two)).toBeCloseTo(12 * mbps, 1);
   });

@@ -135,7 +135,7 @@ describe("several names in one cell", () => {
   );
 
   test("leave the count to a count column", async () => {
-    expect((await run("classes", 'Name,Clusters,Workers\n"a-1, a-2",2,4')).scenario?.clusters).toBe(2);
+    expect((await run("classes", 'Name,Clusters,Workers per cluster\n"a-1, a-2",2,4')).scenario?.clusters).toBe(2);
   });
 });
 

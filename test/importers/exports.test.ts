@@ -10,6 +10,7 @@ import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../src/lib/model/plan/plan.js";
 import {cliFiles} from "../support/cli-files.js";
 import {catalog, operations} from "../support/library.js";
+import {reopenPlanJson} from "../support/plan-json.js";
 
 const read = (name: string) => readFileSync(`test/fixtures/lists/${name}`, "utf8");
 const readHosts = (text: string) => parseHostList(text, operations).value;
@@ -67,9 +68,9 @@ describe("host lists", () => {
 });
 
 test("a cluster list's zones select their region with --provider alone", async () => {
-  const {scenario, cost} = JSON.parse(await headroom("--provider gke --classes gcloud-upgrade.txt"));
+  const {scenario, cost} = reopenPlanJson(await headroom("--provider gke --classes gcloud-upgrade.txt"));
   expect(scenario.clusters).toBe(2);
-  expect(cost.places).toMatchObject([{priceRegion: "europe-west4"}]);
+  expect(cost?.places).toMatchObject([{priceRegion: "europe-west4"}]);
 });
 
 describe("flavors just under a minimum", () => {

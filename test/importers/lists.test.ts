@@ -99,7 +99,7 @@ describe("list import in headroom plan", () => {
       /all memory counts as available/
     ]
   ])("--existing-hosts groups the hosts in %j by size", async (source, ownHosts, note) => {
-    const {scenario, messages} = await importList("own-hosts", source);
+    const {scenario, messages} = await importList("existing-hosts", source);
     expect([scenario.ownHosts, messages]).toEqual([ownHosts, expect.stringMatching(note)]);
   });
 
@@ -119,12 +119,12 @@ describe("list import in headroom plan", () => {
     ["classes", "name,clusters,nodes\na,30000,1\nb,30000,1\n", "must have at most 50000 clusters in total, got 60000"],
     ["classes", "\n", "list.txt: is empty"],
     ["classes", "name,nodes\n", "must have at least one usable row"],
-    ["own-hosts", "host,cores,memory\na,64,524288\n", "row 2, column memory: must be a number from 1 to 30000"],
-    ["own-hosts", `host,cores,memory\n${sizes}`, "must have at most 10 host types, got 11"],
-    ["own-hosts", "tanzu.csv", 'no column for "Cores" and "Memory". Its headings are "name'],
+    ["existing-hosts", "host,cores,memory\na,64,524288\n", "row 2, column memory: must be a number from 1 to 30000"],
+    ["existing-hosts", `host,cores,memory\n${sizes}`, "must have at most 10 host types, got 11"],
+    ["existing-hosts", "tanzu.csv", 'no column for "Cores" and "Memory". Its headings are "name'],
     // Three servers cost $41,729.25. Each has 512 + 4 × 64 GB of memory and two drives.
     [
-      "book",
+      "price-file",
       "quote.csv",
       "--prices onprem/server-usd:13909.75,onprem/cores:64,onprem/memory-gib:768,onprem/disk-tb:7.68"
     ]

@@ -61,7 +61,7 @@ describe("cluster lists from CLIs", () => {
     ['{"items": [{"kind": ', "not valid JSON"],
     ["name,workers 2026,workers 2027\na,4,40", "Which column has today's count?"]
   ])("names the cause when it rejects %j", (text, cause) => {
-    expect(() => readSizes(text)).toThrow(cause);
+    expect(() => readSizes(text, {resizesPlan: true})).toThrow(cause);
   });
 
   test("reads workers from the column that the user maps when two columns match", () => {

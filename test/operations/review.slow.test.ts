@@ -4,6 +4,7 @@ import {describe, expect, test} from "vitest";
 import {parseArguments} from "../../src/cli/arguments.js";
 import {runCliCommand} from "../../src/cli/run.js";
 import {addDays} from "../../src/lib/model/base/forecast-dates.js";
+import type {BomRow} from "../../src/library.js";
 import {describeChangesBetweenSnapshots} from "../../src/operations/changes.js";
 import {parseClusterSnapshot} from "../../src/operations/health-check/snapshot.js";
 import {fitMetricTrendsToSnapshots} from "../../src/operations/observed-growth.js";
@@ -231,7 +232,7 @@ describe("verify --cluster", () => {
 
   test("reports no differences for a cluster that matches the baseline plan (--baseline)", async () => {
     const saved = {clusters: 140, machines: 3_080, platform: "argo-cd", capiVersion: "v1.12"};
-    const {bought} = JSON.parse(
+    const {bom} = JSON.parse(
       (
         await headroom("plan --cluster 1.txt --scenario plan.json", [formatSnapshot(lines)], {
           ...saved,
@@ -240,10 +241,12 @@ describe("verify --cluster", () => {
         })
       ).output
     );
-    const nodes = bought.lines.map(
-      ({lineId, count, vcpu, memoryGiB}: {lineId: string} & Record<"count" | "vcpu" | "memoryGiB", {plan: number}>) =>
-        `nodes ${count.plan} ${lineId.endsWith("control-plane") ? "control-plane" : "worker"} ${vcpu.plan} ${memoryGiB.plan}Gi 100Gi`
-    );
+    const nodes = (bom as BomRow[])
+      .filter((row) => row.nodes)
+      .map(
+        (row) =>
+          `nodes ${row.nodes} ${row.id.endsWith("control-plane") ? "control-plane" : "worker"} ${row.vcpuPerNode} ${row.memoryGiBPerNode}Gi 100Gi`
+      );
     const snapshot = snapshotOn(
       day(12),
       140,

@@ -6,7 +6,7 @@ import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-def
 import {formatScenarioQuery, parseScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
 import {resolvePriceBookId} from "../../src/lib/inputs/scenario/scenario.js";
 import {planBom} from "../../src/lib/model/plan/bom-plan.js";
-import {formatDetailedBomCsv} from "../../src/lib/outputs/released/plan-file.js";
+import {formatDetailedBomCsv} from "../../src/lib/outputs/released/detailed-bom-csv.js";
 import {catalog, pricedCatalog} from "../support/library.js";
 import {schemaProblems} from "../support/plan-schema.js";
 import {formatVectorPlan, vectors, withoutVersion} from "../support/vectors.js";
@@ -91,7 +91,7 @@ describe("BOM page downloads", () => {
     const {page} = await visit("pages/bill?clusters=300&basis=guide");
     const plan = JSON.parse(await downloadText(page, "Plan (JSON)"));
     expect(schemaProblems(plan)).toBeUndefined();
-    expect(plan.totals.vcpu.plan).toBe(360);
+    expect(plan.summary.vcpu).toBe(360);
   });
 
   test("the plan JSON matches every published test vector byte for byte", async () => {

@@ -59,7 +59,7 @@ describe("pages added to a fresh clone", () => {
     const fleet = {clusters: 60, machines: 900};
     const today = "2027-01-15";
     expect(JSON.parse((await page.locator("#results").textContent()) ?? "")).toEqual({
-      nodes: plan(fleet, {today}).totals.nodes.plan,
+      nodes: plan(fleet, {today}).summary.nodes,
       savedClusters: 60,
       tco: explain(fleet, "summary.tcoUsd", {today}).value,
       vcpu: risk(fleet, {draws: 100, today}).results.vcpu,

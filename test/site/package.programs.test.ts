@@ -19,7 +19,7 @@ import {plan} from "../../src/lib/model/plan/plan.js";
 import {fioFile, fioJob} from "../operations/health-check/fio-results.js";
 import {catalog} from "../support/library.js";
 import {aws} from "../support/priced.js";
-import {formatVectorPlan, vectors, withoutVersion} from "../support/vectors.js";
+import {formatVectorPlan, VECTOR_DATE, vectors, withoutVersion} from "../support/vectors.js";
 import {readHeadline, visit} from "./browser.js";
 import {startCommentServer} from "./comment-server.js";
 import {actionSteps, createRepositoryWithChange, git, runStep, templateStep} from "./pipelines.js";
@@ -105,7 +105,7 @@ describe("the npm package", () => {
   /** Returns the totals for 300 clusters from the CLI and from the library, in a folder where Headroom is installed. */
   function totalsIn(cwd: string): unknown[] {
     const totals = (program: string, ...args: string[]) =>
-      JSON.parse(execFileSync(program, args, {cwd, encoding: "utf8", maxBuffer: 100_000_000})).totals;
+      JSON.parse(execFileSync(program, args, {cwd, encoding: "utf8", maxBuffer: 100_000_000})).summary;
     const script = 'import {plan} from "headroom"; console.log(JSON.stringify(plan({clusters: 300})));';
     return [
       totals("npx", "--no", "headroom", "plan", "--clusters", "300"),
@@ -261,10 +261,10 @@ describe("the npm package", () => {
     const file = join(installed, "build/index.js");
     const library = (await import(/* @vite-ignore */ file)) as typeof import("../../src/library.js");
     for (const vector of vectors())
-      expect([vector.name, withoutVersion(library.planJson(vector.scenario)) === formatVectorPlan(vector)]).toEqual([
+      expect([
         vector.name,
-        true
-      ]);
+        withoutVersion(library.planJson(vector.scenario, {today: VECTOR_DATE})) === formatVectorPlan(vector)
+      ]).toEqual([vector.name, true]);
   });
 
   test("checks an approved plan outside a pull request, and writes the job summary", async () => {

@@ -41,5 +41,5 @@ export function createPageRowSource(
     return addPrices(ownBook, ownBook && readCustomBook(ownBook), ...resolvePriceBookIds(input));
   }
 
-  return {catalog, getPricedCatalog, findPlace: createPlaceFinder(() => places), getToday, adjustsTodaysBom: true};
+  return {catalog, getPricedCatalog, findPlace: createPlaceFinder(() => places), getToday};
 }

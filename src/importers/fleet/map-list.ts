@@ -124,7 +124,7 @@ export function mapFleetTable(
 
   const hasKnownHeadings = isFromObjects || isReleasedList(set);
   const isOtherList = !hasKnownHeadings && !Object.keys(choices.columns).length && findOtherKind(source, set, tables);
-  const countsClusters = Boolean(tool?.countsClusters && set.find("name"));
+  const countsClusters = Boolean(tool?.countsClusters && set.find("name")) && !options.resizesPlan;
   const hasRequiredFields = isToolOutput
     ? Boolean(set.find("machines", "workers") && set.find("name", "nodePool", "group")) || countsClusters
     : isCountable(set) && !isOtherList;

@@ -2,7 +2,7 @@
 
 import {type Assumption, rankAssumptions} from "../analyses/decision/assumptions/rank.js";
 import {runSteps} from "../analyses/designs/steps.js";
-import {forecastGrowth} from "../analyses/growth/forecast.js";
+import {forecastGrowth, type GrowthForecast} from "../analyses/growth/forecast.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {type DateOptions, type RowSource, readScenario, resolveToday} from "./row-functions.js";
 
@@ -33,8 +33,11 @@ export function listAssumptionRows(
   options: DateOptions = {}
 ): AssumptionRow[] {
   const {input, catalog} = readScenario(source, scenario, options);
-  return runSteps(rankAssumptions(forecastGrowth(input, catalog, resolveToday(source, options)))).map(toAssumptionRow);
+  return toAssumptionRows(forecastGrowth(input, catalog, resolveToday(source, options)));
 }
+
+export const toAssumptionRows = (forecast: GrowthForecast): AssumptionRow[] =>
+  runSteps(rankAssumptions(forecast)).map(toAssumptionRow);
 
 function toAssumptionRow({id, label, assumed, tco, low, high}: Assumption): AssumptionRow {
   return {

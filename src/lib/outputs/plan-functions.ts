@@ -4,7 +4,7 @@ import {explainPlanOrFailureValue} from "../analyses/failure/explain.js";
 import {forecastGrowth} from "../analyses/growth/forecast.js";
 import {explainJsonPath} from "../analyses/growth/json-paths.js";
 import {defaultSimulationSettings} from "../analyses/risk/parameters.js";
-import {simulateCostPercentiles, simulatePlanRisk} from "../analyses/risk/risk.js";
+import {simulatePlanRisk, toSizedFleet} from "../analyses/risk/risk.js";
 import {copyLazily} from "../common/engine/lazy-copy.js";
 import {isObject, withErrorPrefix} from "../common/text/parse.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
@@ -15,10 +15,9 @@ import type {ScenarioWithAlternatives} from "../inputs/scenario/link.js";
 import {omitResult} from "../inputs/scenario/saved-result.js";
 import {addAliases, keepLastSpelling} from "../inputs/scenario/short-forms.js";
 import type {Explanation} from "../model/base/explanation.js";
-import {findFieldThatSpecifiesGrowth} from "../model/fleet/projection.js";
-import {planBom, withoutOrder} from "../model/plan/bom-plan.js";
-import {buildPlanFile, formatPlanJson, type PlanFile} from "./released/plan-file.js";
-import {type DateOptions, openScenario, type RowSource, readScenario} from "./row-functions.js";
+import {planBom} from "../model/plan/bom-plan.js";
+import {buildPlanFile, formatPlanJson, type PlanFile} from "./plan-file.js";
+import {type DateOptions, openScenario, type RowSource, readScenario, resolveToday} from "./row-functions.js";
 import {buildBomTable} from "./tables/bom.js";
 import {formatTableCsv} from "./tables/table.js";
 
@@ -52,22 +51,21 @@ function parseContent(content: unknown, catalog: Catalog): ScenarioWithAlternati
   return parseScenarioObject(keepLastSpelling(content), catalog);
 }
 
-export function plan(source: RowSource, scenario: ScenarioInput = {}, options: DateOptions = {}): PlanFile {
-  const {input, catalog: priced} = readScenario(source, scenario, options);
-  const today = getFileDate(source, input, options);
-  const file = buildPlanFile(planBom(input, priced), priced, undefined, today ?? source.getToday(), !today);
-  // Price the plan now, so that an error comes from this call and not from a later read.
-  void file.cost;
-  // Plans share cached objects, so return a copy that the caller can modify.
-  return copyLazily(file);
+interface PlanFileOptions extends DateOptions {
+  readonly details?: boolean;
 }
 
-export function planJson(source: RowSource, scenario: ScenarioInput = {}, options: DateOptions = {}): string {
+export function plan(source: RowSource, scenario: ScenarioInput = {}, options: PlanFileOptions = {}): PlanFile {
   const {input, catalog: priced} = readScenario(source, scenario, options);
-  const today = getFileDate(source, input, options) ?? source.getToday();
   const planned = planBom(input, priced);
-  return formatPlanJson(planned, priced, simulateCostPercentiles(withoutOrder(planned.today), priced), today);
+  // Price the plan now, so that an error comes from this call and not from a later read.
+  void planned.ordered.cost;
+  // Plans share cached objects, so return a copy that the caller can modify.
+  return copyLazily(buildPlanFile(planned, priced, resolveToday(source, options), options.details));
 }
+
+export const planJson = (source: RowSource, scenario: ScenarioInput = {}, options: PlanFileOptions = {}): string =>
+  formatPlanJson(plan(source, scenario, options));
 
 export function explain(
   source: RowSource,
@@ -100,7 +98,7 @@ export function risk(
   const {input, catalog: priced} = readScenario(source, scenario, options);
   validateRiskOptions(options);
   const {today: _, ...settings} = options;
-  const {draws, seed, results, limits, managementClusters} = simulatePlanRisk(input, priced, {
+  const {draws, seed, results, limits, managementClusters} = simulatePlanRisk(toSizedFleet(input, priced), priced, {
     ...defaultSimulationSettings,
     ...settings
   }).risk;
@@ -111,14 +109,6 @@ export function bomCsv(source: RowSource, scenario: ScenarioInput = {}, options:
   const {input, catalog: priced} = readScenario(source, scenario, options);
   const today = options.today ?? source.getToday();
   return formatTableCsv(buildBomTable(forecastGrowth(input, priced, today), today));
-}
-
-/** A plan records its forecast's dates. Only the approval record of a first order takes them from the clock. */
-function getFileDate(source: RowSource, input: ScenarioInput, {today}: DateOptions): string | undefined {
-  const field = findFieldThatSpecifiesGrowth(input);
-  if (today === undefined && field)
-    throw new Error(`options.today is required if ${field} is set. Use a date such as 2027-01-31.`);
-  return today ?? (input.sizedFor === "first-order" ? source.getToday() : undefined);
 }
 
 function validateRiskOptions({draws, seed}: RiskOptions): void {

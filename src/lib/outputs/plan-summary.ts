@@ -19,6 +19,10 @@ export interface PlanSummary extends SweepRow, TcoColumns {
   readonly capacityClusters: number | null;
   /** The months until the fleet outgrows the BOM, or `null` if that is past the planning horizon. */
   readonly runwayMonths: number | null;
+  /** The workload clusters that the BOM is sized for. `clusters` is today's number. */
+  readonly sizedForClusters: number;
+  /** The machines that the BOM is sized for. `machines` is today's number. */
+  readonly sizedForMachines: number;
 }
 
 export function summarizePlan(forecast: GrowthForecast): PlanSummary {
@@ -30,6 +34,8 @@ export function summarizePlan(forecast: GrowthForecast): PlanSummary {
     ...toTcoColumns(assessDesign(bomPlan.inputs, catalog, growth.today)),
     servers: getPurchasedServerCount(bomPlan.ordered.provisioned)?.plan ?? 0,
     capacityClusters: capacity.enough,
-    runwayMonths: findRunwayMonths(forecast) ?? null
+    runwayMonths: findRunwayMonths(forecast) ?? null,
+    sizedForClusters: bomPlan.ordered.scenario.clusters,
+    sizedForMachines: bomPlan.ordered.scenario.machines
   };
 }

@@ -11,6 +11,7 @@ import type {Chance, Summary} from "../analyses/risk/summary.js";
 import {describeTestedMachinesEffect, type TestedMachinesEffect} from "../analyses/risk/tested-machines.js";
 import {USD} from "../common/text/currency.js";
 import {
+  formatCount,
   formatNumber,
   formatPercent,
   formatScaleTierName,
@@ -46,7 +47,9 @@ export function formatMonteCarloReport(
   return joinParagraphs(
     wrapText(formatMessage(catalog, "drawn", {draws, seed: String(seed), figures: parameters.length})),
     formatTitledSection(
-      risk.plan.scenario.sizedFor === "today" ? "Results" : "Results for today's fleet, before growth",
+      risk.plan.scenario.sizedFor === "today"
+        ? "Results"
+        : `Results for the first order (${formatCount(risk.plan.scenario.clusters, "clusters")})`,
       resultsTable(risk),
       wrapText(`Scale tier: ${listChances(tiers, (tier) => upperFirst(formatScaleTierName(tier)))}`),
       wrapText(`Management clusters: ${listChances(managementClusters, formatNumber)}`)

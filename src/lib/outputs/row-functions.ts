@@ -55,8 +55,6 @@ export interface RowSource {
   readonly getToday: () => string;
   /** Finds a valid setting that the plan cannot use. Without this function, the plan ignores such settings. */
   readonly findUnusableInput?: (prepared: PreparedScenario) => FieldValidationError | undefined;
-  /** Whether a BOM for today's fleet has the rows that adjust its upfront cost to the first order, as on the site. */
-  readonly adjustsTodaysBom?: boolean;
 }
 
 export interface DateOptions {
@@ -77,8 +75,7 @@ export type SweepResult<Key extends keyof ScenarioInput, Tco extends boolean = f
 export function listBomRows(source: RowSource, scenario: ScenarioInput = {}, options: DateOptions = {}): BomRow[] {
   const {input, catalog} = readScenario(source, scenario, options);
   const planned = planBom(input, catalog);
-  const isAdjusted =
-    (source.adjustsTodaysBom || input.sizedFor === "first-order") && isUpfrontAdjusted(planned.ordered);
+  const isAdjusted = isUpfrontAdjusted(planned.ordered);
   const money = isAdjusted ? forecastGrowth(input, catalog, resolveToday(source, options)).money : undefined;
   return toBomRows({bomPlan: planned, money});
 }

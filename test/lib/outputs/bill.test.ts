@@ -4,7 +4,7 @@ import {defineColumn} from "../../../src/lib/common/text/columns.js";
 import {withoutOrder} from "../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
 import {buildDetailedBomColumns, type DetailedBomRow} from "../../../src/lib/outputs/detailed-bom.js";
-import {formatDetailedBomCsv} from "../../../src/lib/outputs/released/plan-file.js";
+import {formatDetailedBomCsv} from "../../../src/lib/outputs/released/detailed-bom-csv.js";
 import {pricedCatalog} from "../../support/library.js";
 
 describe("custom BOM columns", () => {

@@ -28,7 +28,7 @@ import {toPlanV2} from "./plan-v2.js";
 /**
  * Explains a number in a plan as a tree of formulas whose leaves are scenario inputs and rows of the data tables.
  *
- * A path follows the plan's JSON. BOM lines are addressed by ID, and targets by role and metric: `totals.nodes.plan`,
+ * A path follows the tree of `toPlanV2()`. BOM lines are addressed by ID, and targets by role and metric: `totals.nodes.plan`,
  * `bill.mc1-etcd.vcpu.high`, `targets.etcd.iops`. A dot in an ID may be written as %2E. Other forms are:
  *
  * - `bill.role=etcd.total.vcpu.plan` sums the lines that match a condition, as parsed by `filterBomLinesByQuery()`.
@@ -46,9 +46,6 @@ export function explain(bomPlan: BomPlan, catalog: Catalog, path: string): Expla
   const released = evaluateWithExplanations(() => toPlanV2(explained, catalog));
   const {scenario, bill} = bomPlan.ordered;
   const keys = path.split(".");
-
-  if (keys[0] === "costInterval")
-    throw new Error(`${path}: comes from simulations, not from a formula; run headroom risk to see what drives it`);
 
   if (keys[0] === "stated") return explainScalingGuideTotal(catalog, keys[1] ?? "", keys[2] ?? "");
   if (keys[0] === "scenario") return explainInput(scenario, keys.slice(1), path);
@@ -214,9 +211,7 @@ export function getPlanValueAtPath(from: unknown, keys: readonly string[], path:
   for (let index = 0; index < keys.length; ) {
     const [next, consumed] = resolveNextKey(value, keys, index);
     if (next === undefined)
-      throw new Error(
-        `${path}: ${JSON.stringify(keys[index])} does not exist; use a path into the plan's JSON, such as totals.nodes.plan`
-      );
+      throw new Error(`${path}: ${JSON.stringify(keys[index])} does not exist; use a path such as totals.nodes.plan`);
     value = next;
     index += consumed;
   }

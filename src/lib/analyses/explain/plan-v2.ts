@@ -1,5 +1,4 @@
-// Converts a plan to the released format, headroom.plan/2. The JSON output, the library and explanation paths all use
-// that format, so internal names can change without affecting them.
+// Converts a plan to the tree that explanation paths address, so that internal names can change without affecting them.
 
 import {greatest} from "d3-array";
 import {createExactLowLikelyHigh} from "../../common/engine/estimates.js";
@@ -45,9 +44,9 @@ export type PlanV2 = ModelValuesAsNumbers<TraceablePlanV2>;
 export function toPlanV2(plan: Plan, catalog: Catalog): PlanV2;
 export function toPlanV2(plan: TraceablePlan, catalog: Catalog): TraceablePlanV2;
 export function toPlanV2(plan: TraceablePlan, catalog: Catalog): TraceablePlanV2 {
-  const {schema, dataVersion, scenario, tier, management} = plan;
+  const {dataVersion, scenario, tier, management} = plan;
   const released = defineLazyProperties(
-    {schema, dataVersion, scenario, tier, management},
+    {dataVersion, scenario, tier, management},
     {
       // In the model, `nodes` counts only the members of a node pool.
       bill: () => plan.bill.map(({ceph: _, ...line}) => ({...line, nodes: countNodesAndInstances(line)})),

@@ -1,17 +1,12 @@
-// Translates between the paths of plan JSON, whose top level describes today's fleet, and those of the BOM on screen.
+// Explains the numbers of plan JSON. Any other path addresses the tree of `toPlanV2()`, for the same BOM.
 
 import type {Explanation} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
-import {type BomPlan, withoutOrder} from "../../model/plan/bom-plan.js";
+import type {BomPlan} from "../../model/plan/bom-plan.js";
 import type {explain} from "../explain/explain.js";
 import {explainCapacity} from "./explain-capacity.js";
 import {explainTco} from "./explain-tco.js";
 import {forecastGrowth} from "./forecast.js";
-
-const PREFIX = "firstOrder.";
-
-/** These paths are not in plan JSON, so they always address the BOM. */
-const isBomPath = (path: string): boolean => /^(storage|network|endpoints|layouts|rollout|with)[.:]/.test(path);
 
 /** Returns whether a path names a key figure, which comes from the forecast. */
 export const isKeyFigurePath = (path: string): boolean => path.startsWith("summary.");
@@ -30,13 +25,32 @@ export function explainJsonPath(
   explainBom: typeof explain
 ): Explanation {
   if (isKeyFigurePath(path)) return explainKeyFigure(bomPlan, catalog, path, today);
-  if (!path.startsWith(PREFIX))
-    return explainBom(isBomPath(path) ? bomPlan : withoutOrder(bomPlan.today), catalog, path);
+  return explainBom(bomPlan, catalog, toTreePath(path));
+}
 
-  if (bomPlan.inputs.sizedFor === "today") throw new Error(`${path}: exists only if sizedFor is "first-order"`);
-  const rest = path.slice(PREFIX.length);
-  if (rest === "tco") return explainKeyFigure(bomPlan, catalog, "summary.tcoUsd", today);
-  return explainBom(bomPlan, catalog, rest === "clusters" || rest === "machines" ? `scenario.${rest}` : rest);
+/** Locates the columns of plan JSON's rows in the tree. */
+const columnPaths = new Map<string, (id: string) => string>([
+  ["bom.nodes", (id) => `bought.id=${id}.instances.plan`],
+  ["bom.vcpu", (id) => `bought.id=${id}.vcpu.plan`],
+  ["bom.memoryGiB", (id) => `bought.id=${id}.memoryGiB.plan`],
+  ["bom.vcpuPerNode", (id) => `bought.lines.${id}.vcpu.plan`],
+  ["bom.memoryGiBPerNode", (id) => `bought.lines.${id}.memoryGiB.plan`],
+  ["bom.upfrontUsd", (id) => `cost.byLine.id=${id}.atStart.plan`],
+  ["bom.monthlyUsd", (id) => `cost.byLine.id=${id}.eachMonth.plan`],
+  ["bom.amortizedMonthlyUsd", (id) => `cost.byLine.id=${id}.month.plan`],
+  ["limits.load", (id) => `limits.${id}.demand`],
+  ["limits.maximum", (id) => `limits.${id}.capacity`],
+  ["limits.utilization", (id) => `limits.${id}.utilisation`]
+]);
+
+function toTreePath(path: string): string {
+  const [, list, id = "", column] = /^(bom|limits)\.(.+)\.(\w+)$/.exec(path) ?? [];
+  const locate = columnPaths.get(`${list}.${column}`);
+  if (locate) return locate(id.replaceAll(".", "%2E"));
+  if (list !== "bom") return path;
+
+  const columns = [...columnPaths.keys()].flatMap((key) => (key.startsWith("bom.") ? key.slice("bom.".length) : []));
+  throw new Error(`${path}: has no formula; use one of the columns ${columns.join(", ")}`);
 }
 
 const keyFigures = new Map([
@@ -54,9 +68,4 @@ function explainKeyFigure({inputs}: BomPlan, catalog: Catalog, path: string, tod
   const explanation = keyFigure.explainFigure(forecastGrowth(inputs, catalog, today));
   if (!explanation) throw new Error(`${path}: is not a number, because ${keyFigure.missing}`);
   return explanation;
-}
-
-/** Returns the path under which `headroom explain` finds a number of the BOM. */
-export function toJsonPath(path: string, {today, ordered}: BomPlan): string {
-  return ordered === today || isBomPath(path) || isKeyFigurePath(path) ? path : PREFIX + path;
 }

@@ -11,7 +11,7 @@ import {
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {pickNonDefaultFields} from "../../inputs/scenario/scenario.js";
 import {formatLimitLabel} from "../../model/base/limits.js";
-import type {BomPlan} from "../../model/plan/bom-plan.js";
+import {type BomPlan, isSizedForGrowth, planBom} from "../../model/plan/bom-plan.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
 import {keepValidDistributionOverrides} from "./overrides.js";
 import {
@@ -56,7 +56,7 @@ export interface LimitRisk {
 
 /** The distribution of a plan's results across simulations. */
 export interface MonteCarloReport {
-  readonly schema: "headroom.risk/1";
+  readonly schema: "headroom.risk/2";
   readonly dataVersion: string;
   readonly draws: number;
   readonly seed: number;
@@ -105,6 +105,17 @@ export function simulatePlanRisk(
   return {risk: summarizeRisk(planned, plans, sample, catalog), plans, sample};
 }
 
+/** Returns the settings whose plan is the BOM: the fleet that it is sized for, in its management clusters. */
+export function toSizedFleet(input: ScenarioInput, catalog: Catalog): ScenarioInput {
+  const bomPlan = planBom(input, catalog);
+  if (!isSizedForGrowth(bomPlan)) return input;
+
+  const {scenario, management} = bomPlan.ordered;
+  const grown: ScenarioInput = {...pickNonDefaultFields(scenario, catalog), lookahead: "none"};
+  const hasFewer = plan(grown, catalog).management.clusters < management.clusters;
+  return hasFewer ? {...grown, minManagementClusters: management.clusters} : grown;
+}
+
 function summarizeRisk(
   planned: Plan,
   plans: PlanResultsPerSimulation,
@@ -127,7 +138,7 @@ function summarizeRisk(
   const chanceOfMoreClusters = (name: LimitSeverity) =>
     computeFractionOfSimulations(needed[name], (value) => value > planned.management.clusters);
   return {
-    schema: "headroom.risk/1",
+    schema: "headroom.risk/2",
     dataVersion: catalog.version,
     draws: count,
     seed,

@@ -6,6 +6,7 @@ import {splitCommaSeparatedList, throwInvalidValue, unwrapParseResult} from "../
 import {misplacesDiscount} from "../../inputs/scenario/discount.js";
 import type {FieldDefinition, NumberField} from "../../inputs/scenario/field-kinds.js";
 import {type FieldKey, type ScenarioInput, scenarioFields, toFlagName} from "../../inputs/scenario/fields.js";
+import {modernizeLegacyFlagName} from "../../inputs/scenario/flag-names.js";
 import {mergeSettings} from "../../inputs/scenario/machine-ratio.js";
 import {createEqualRegions, parseFieldText, validateFieldValue} from "../../inputs/scenario/parse.js";
 
@@ -32,7 +33,9 @@ export function countSweepScenarios({axes}: Pick<SweepGrid, "axes">): number {
 export function findTooManyScenariosError(grid: Pick<SweepGrid, "axes">): string | undefined {
   const size = countSweepScenarios(grid);
   if (size <= MAX_SWEEP_SCENARIOS) return undefined;
-  const axes = grid.axes.map(({flag, points}) => `--${flag} (${formatNumber(points.length)})`).join(" × ");
+  const axes = grid.axes
+    .map(({flag, points}) => `--${modernizeLegacyFlagName(flag)} (${formatNumber(points.length)})`)
+    .join(" × ");
   return `${axes} must produce at most ${formatNumber(MAX_SWEEP_SCENARIOS)} scenarios, got ${formatNumber(size)}`;
 }
 

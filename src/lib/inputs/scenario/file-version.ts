@@ -7,10 +7,12 @@ import {CURRENT_DEFAULTS_VERSION, hasAllVersion2Fields} from "./legacy-defaults.
 type Content = Readonly<Record<string, unknown>>;
 
 export const scenarioSchemaId = "headroom.scenario/2";
-export const planSchemaId = "headroom.plan/2";
+export const planSchemaId = "headroom.plan/3";
 export const firstScenarioId = "headroom.scenario/1";
-export const firstPlanId = "headroom.plan/1";
 export const growthSettingsFileSchemaId = "headroom.growth-input/1";
+
+/** Returns whether a file is plan JSON in a format that is still read, but no longer written. */
+export const isEarlierPlan = (schema: unknown): boolean => schema === "headroom.plan/1" || schema === "headroom.plan/2";
 
 /** Adds the version of the defaults to settings, so that they mean the same to every later release. */
 export const withVersion = <Settings extends object>(settings: Settings): Settings & {readonly version: number} => ({
@@ -39,7 +41,7 @@ const firstVersions: readonly (readonly [setting: string, version: number])[] = 
  */
 export function readVersion(content: Content): number | undefined {
   const {schema, version, scenario} = content;
-  if (schema === planSchemaId || schema === firstPlanId) {
+  if (isEarlierPlan(schema)) {
     if (typeof version === "number") return version;
     // Plans up to release 0.4.0 record no version. Version 3 added the platform.
     return isObject(scenario) && scenario.platform ? 3 : 1;

@@ -15,9 +15,9 @@ import type {EarlierReleaseResults} from "./earlier-release.js";
 import {type FieldKey, type ScenarioInput, scenarioFields} from "./fields.js";
 import {isWebPage, MAX_SAVED_NAME_LENGTH, rejectOtherFile, rejectOversizedFile} from "./file-kinds.js";
 import {
-  firstPlanId,
   firstScenarioId,
   growthSettingsFileSchemaId,
+  isEarlierPlan,
   planSchemaId,
   readVersion,
   scenarioSchemaId
@@ -94,6 +94,8 @@ export function parseScenarioObject(
   content: Readonly<Record<string, unknown>>,
   catalog?: Catalog
 ): ScenarioWithAlternatives {
+  if (content.schema === planSchemaId) return parsePlan(content, catalog);
+
   const {saved, comparison = "", $schema: _schema, $comment: _comment, ...written} = content;
   if (typeof comparison !== "string")
     throw new Error("comparison must be the text that Save to file wrote, or be omitted");
@@ -124,6 +126,23 @@ export function parseScenarioObject(
   };
 }
 
+/** Reads the scenario file inside a plan. It lists every setting, so those at their defaults are left unset. */
+function parsePlan(
+  {scenario, summary}: Readonly<Record<string, unknown>>,
+  catalog?: Catalog
+): ScenarioWithAlternatives {
+  if (!isObject(scenario) || scenario.schema === planSchemaId) throw new Error("is a plan without a scenario field");
+
+  const {input, earlierRelease, lostRecord} = parseScenarioObject(scenario, catalog);
+  const monthlyUsd = isObject(summary) ? summary.amortizedMonthlyUsd : undefined;
+  const cost = typeof monthlyUsd === "number" && {monthlyUsd, hasCustomPriceBook: Boolean(input.ownBook)};
+  return {
+    input: catalog ? omitFieldsAtDerivedDefaults(input, catalog) : input,
+    ...(earlierRelease && {earlierRelease: {...earlierRelease, ...cost}}),
+    ...(lostRecord && {lostRecord})
+  };
+}
+
 /** Resets the numbers that a plan calculated to "auto", unless they were edited since. */
 function restoreEstimates({estimates, ...settings}: Readonly<Record<string, unknown>>): Record<string, unknown> {
   const unedited = Object.entries(isObject(estimates) ? estimates : {}).filter(([key, n]) => settings[key] === n);
@@ -142,7 +161,7 @@ function parseSettings(
   version: number | undefined,
   catalog?: Catalog
 ): ScenarioWithAlternatives {
-  if (version !== undefined && (schema === planSchemaId || schema === firstPlanId))
+  if (version !== undefined && isEarlierPlan(schema))
     return {
       input: extractPlanScenario(rest, version, catalog),
       ...(version < CURRENT_DEFAULTS_VERSION && {

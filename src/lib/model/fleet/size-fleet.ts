@@ -42,7 +42,6 @@ import {sizeVmManagers, type VmManagerGroup} from "./vm-managers.js";
 
 /** The sizing results of a plan, before prices, quotas and warnings are added. */
 export interface TraceableUnpricedPlan {
-  readonly schema: "headroom.plan/2";
   readonly dataVersion: string;
   readonly scenario: Scenario;
   readonly tier: FleetScaleTierClassification;
@@ -134,7 +133,6 @@ export function summarizeDesign(
   const limits = () => evaluation.limits;
 
   const eager = {
-    schema: "headroom.plan/2",
     dataVersion: catalog.version,
     scenario,
     tier: classifyFleetScaleTier(context),

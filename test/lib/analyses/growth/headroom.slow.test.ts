@@ -14,10 +14,7 @@ import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";
 import {addMonths} from "../../../../src/lib/model/base/forecast-dates.js";
 import {evaluateFleet} from "../../../../src/lib/model/fleet/resolve-design.js";
-import {planBom} from "../../../../src/lib/model/plan/bom-plan.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
-import {toReleasedCapacityForecast} from "../../../../src/lib/outputs/released/forecast.js";
-import {buildPlanFile} from "../../../../src/lib/outputs/released/plan-file.js";
 import {listReleasedPurchases} from "../../../../src/lib/outputs/released/purchases.js";
 import {fixedMachineLimit} from "../../../support/machine-limit.js";
 import {catalogs as books} from "../../../support/priced.js";
@@ -182,17 +179,6 @@ describe("the forecast of remaining capacity", () => {
     expect(
       [{to: 80}, {free: {vcpu: 8}}].map((more) => buildForecastHeadline(forecastFleet({...small, ...more})).isSmall)
     ).toEqual([false, false]);
-  });
-
-  test('is exported in the "room" field of the plan JSON', () => {
-    const input = {to: 200, by: "2028-12-01", free: {vcpu: 64, memoryGiB: 256}, centraliseMetrics: true};
-    const {room} = buildPlanFile(planBom(input, catalogOf(input)), catalogOf(input), undefined, TODAY);
-    expect(room).toEqual({
-      freePercent: 20,
-      clusters: 26_000 / 20,
-      next: expect.anything(),
-      ...toReleasedCapacityForecast(forecastRemainingCapacity(forecastFleet(input)))
-    });
   });
 });
 

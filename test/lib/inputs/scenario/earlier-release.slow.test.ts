@@ -58,7 +58,8 @@ describe("the CLI", () => {
   test.each([1, 2])("shows both costs of a version %i plan, without applying flags to either", async (schema) => {
     const text = readStoredPlan(schema);
     const current = await commandOutput("plan --scenario old.json --format json", {"old.json": text});
-    const [before, now] = [text, current].map((json) => formatUsd(JSON.parse(json).cost.month.plan));
+    const before = formatUsd(JSON.parse(text).cost.month.plan);
+    const now = formatUsd(JSON.parse(current).summary.amortizedMonthlyUsd);
 
     expect(await listNotices(`${explain} --clusters 900`, text)).toEqual([
       expect.stringContaining(`was ${before} and is now ${now}.`)

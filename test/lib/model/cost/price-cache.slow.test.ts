@@ -68,16 +68,16 @@ describe("the caches of on-premises prices", () => {
 
   test("follow a library caller that modifies its prices between calls", () => {
     const prices = {"onprem/usd-per-kwh": 0.31};
-    const getCost = () => planWithLibrary({clusters: 20, prices}).cost?.month.plan ?? 0;
+    const getCost = () => planWithLibrary({clusters: 20, prices}).summary.monthlyUsd;
     const before = getCost();
     prices["onprem/usd-per-kwh"] = 0.9;
     expect(getCost()).toBeGreaterThan(before);
   });
 
   test("are not affected when a library caller modifies a plan", () => {
-    const first = planWithLibrary({clusters: 20});
+    const first = planWithLibrary({clusters: 20}, {details: true});
     const original = JSON.stringify(first);
-    for (const {total} of first.bill) Object.assign(total.vcpu, {plan: -1});
-    expect(JSON.stringify(planWithLibrary({clusters: 20}))).toBe(original);
+    for (const {month} of first.costLines ?? []) Object.assign(month, {plan: -1});
+    expect(JSON.stringify(planWithLibrary({clusters: 20}, {details: true}))).toBe(original);
   });
 });

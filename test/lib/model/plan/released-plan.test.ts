@@ -1,4 +1,4 @@
-// Checks the adapter that writes headroom.plan/2.
+// Checks the tree that explanation paths address.
 
 import {describe, expect, test} from "vitest";
 import {explain} from "../../../../src/lib/analyses/explain/explain.js";

@@ -8,6 +8,7 @@ import {listWarnings} from "../../../../src/lib/notices/plan-notices.js";
 import {listDisabledOptionalBomTiers} from "../../../../src/lib/notices/tiers.js";
 import {commandOutput} from "../../../support/cli-files.js";
 import {catalog} from "../../../support/library.js";
+import {reopenPlanJson} from "../../../support/plan-json.js";
 import {onprem} from "../../../support/priced.js";
 
 const listRoles = (input: ScenarioInput) => [...new Set(plan(input, catalog).bill.map(({role}) => role))];
@@ -33,7 +34,7 @@ describe("dedicated etcd", () => {
   });
 
   test("is left out of a scale tier on ACM", async () => {
-    const {bill} = JSON.parse(await commandOutput("plan --scale-tier large --platform acm --format json"));
+    const {bill} = reopenPlanJson(await commandOutput("plan --scale-tier large --platform acm --format json"));
     expect(bill.map(({role}: {role: string}) => role)).toEqual(["control-plane", "observability", "controllers"]);
   });
 
