@@ -8,12 +8,19 @@ import {
   serializeSavedScenarios
 } from "../../../../src/lib/inputs/scenario/file.js";
 import {addPlanToPage} from "../../../../src/lib/inputs/scenario/site-plan.js";
-import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
+import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
+import {buildPlanFile} from "../../../../src/lib/outputs/plan-file.js";
 import {catalog} from "../../../support/library.js";
 import {scenario} from "../../../support/scenarios.js";
 
 const tryParse = (content: unknown) => () =>
   parseScenarioFile(typeof content === "string" ? content : JSON.stringify(content));
+
+const toPlanFile = (planned: Plan) => {
+  const {schema, scenario} = buildPlanFile(withoutOrder(planned), catalog, "2027-01-15");
+  return {schema, scenario};
+};
 
 describe("scenario files", () => {
   test("reads a scenario from a scenario file or a saved plan", () => {
@@ -21,18 +28,20 @@ describe("scenario files", () => {
       input: {regions: [{name: "us", share: 1}]}
     });
     const planned = plan({clusters: 300}, catalog);
-    expect({...parseScenarioFile(JSON.stringify(planned)).input, saved: null}).toEqual(planned.scenario);
+    expect({...parseScenarioFile(JSON.stringify(toPlanFile(planned))).input, saved: null}).toEqual(planned.scenario);
   });
 
   test("keeps a saved plan's machine count only if it was set explicitly", () => {
     const read = (value: object) => parseScenarioFile(JSON.stringify(value), catalog).input.machines;
-    expect(read(plan({clusters: 300}, catalog))).toBeUndefined();
-    expect(read(plan({clusters: 300, machines: 5_000}, catalog))).toBe(5_000);
+    expect(read(toPlanFile(plan({clusters: 300}, catalog)))).toBeUndefined();
+    expect(read(toPlanFile(plan({clusters: 300, machines: 5_000}, catalog)))).toBe(5_000);
     expect(
       read(
-        plan(
-          {classes: [{name: "a", clusters: 2, controlPlaneMachines: 3, workers: 17, machineDeployments: 1}]},
-          catalog
+        toPlanFile(
+          plan(
+            {classes: [{name: "a", clusters: 2, controlPlaneMachines: 3, workers: 17, machineDeployments: 1}]},
+            catalog
+          )
         )
       )
     ).toBe(40);

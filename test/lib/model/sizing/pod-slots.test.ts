@@ -66,7 +66,9 @@ describe("Cluster Autoscaler", () => {
   });
 
   test("stays in a plan file that was sized with it", () => {
-    expect(parseScenarioFile(JSON.stringify(plan(hub, catalog))).input.components).toEqual({});
+    // Plan/2 from the library recorded no version.
+    const file = {schema: "headroom.plan/2", ...plan(hub, catalog)};
+    expect(parseScenarioFile(JSON.stringify(file)).input.components).toEqual({});
   });
 });
 
