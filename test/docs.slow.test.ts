@@ -3,6 +3,7 @@ import {dirname, join} from "node:path";
 import {csvParse, sum} from "d3";
 import {describe, expect, test} from "vitest";
 import {explain} from "../src/lib/analyses/explain/explain.js";
+import {explainJsonPath} from "../src/lib/analyses/growth/json-paths.js";
 import {compileFormula, evaluateFormula} from "../src/lib/common/engine/formula-compiler.js";
 import {memoize} from "../src/lib/common/engine/memoize.js";
 import {findScaleTier} from "../src/lib/model/base/guide.js";
@@ -80,14 +81,16 @@ describe("documentation", () => {
   test("uses only example paths, such as cost.month.plan, that explain() can resolve", () => {
     const texts = [helpText(), ...[...documents, "src/library.ts"].map((file) => readFileSync(file, "utf8"))];
     const paths = texts.flatMap((text) =>
-      [...text.matchAll(/(?:such as |explain |, ")((?:bill|limits|totals|cost)\.[\w.-]+\w)/g)].map(
+      [...text.matchAll(/(?:such as |explain |, ")((?:bill|bom|limits|totals|cost)\.[\w.-]+\w)/g)].map(
         ([, path = ""]) => path
       )
     );
     expect(paths.length).toBeGreaterThan(3);
-    const planned = plan({clusters: 300}, catalog);
+    const planned = plan({clusters: 300, priceBook: "aws"}, priced);
     for (const path of paths)
-      expect(explain(withoutOrder(planned), catalog, path).value, path).toEqual(expect.any(Number));
+      expect(explainJsonPath(withoutOrder(planned), priced, path, "2026-12-31", explain).value, path).toEqual(
+        expect.any(Number)
+      );
   });
 });
 
