@@ -41,8 +41,10 @@ describe("a plan with a target date, eight months later", () => {
   });
 });
 
-test("the library keeps the management cluster of a scenario from a 0.6.0 plan", () => {
+test("the library keeps the lookahead of a scenario from a 0.6.0 plan", () => {
   const scenario = JSON.parse(readFileSync("test/fixtures/plan-scenario-0.6.0.json", "utf8"));
+  // The scenario recorded no result, so it gets today's limit unless it names that release's.
+  scenario.overrides = {"tested/machine": 20_000};
   const count = (changes: object) =>
     library.plan({...scenario, ...changes}, {today: "2026-12-31"}).summary.managementClusters;
   expect([{}, {version: 13}, {lookahead: "horizon"}].map(count)).toEqual([1, 1, 2]);
