@@ -14,6 +14,7 @@ export const schemaPaths: readonly string[] = [
     `/schema/headroom.plan.${version}.json`,
     `/schema/headroom.scenario.${version}.json`
   ]),
+  "/schema/headroom.plan.3.json",
   "/schema/vectors.json"
 ];
 

@@ -5,6 +5,7 @@ import {csvParse} from "d3-dsv";
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
 import {formatAddress} from "../../src/lib/inputs/scenario/address.js";
+import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-defaults.js";
 import {commandOutput} from "../support/cli-files.js";
 import {downloadText, exportBom, openAll, openPools, readText, visit} from "./browser.js";
 import {TODAY} from "./clock.js";
@@ -127,7 +128,7 @@ describe("a download right after a change", () => {
 
 describe("a compressed link", () => {
   const address = formatAddress(
-    `?clusters=123&v=14&d.reason=${Array.from({length: 900}, (_, index) => index).join("+")}`
+    `?clusters=123&v=${CURRENT_DEFAULTS_VERSION}&d.reason=${Array.from({length: 900}, (_, index) => index).join("+")}`
   );
 
   test("removes the warning about its incomplete form", async () => {

@@ -159,12 +159,12 @@ describe("a large plan's address", () => {
     expect(problems).toEqual([]);
   });
 
-  test("is read from an old link with a moved anchor, and reported if it is cut off", async () => {
+  test("is read from a long link with an anchor, and reported if it is cut off", async () => {
     const {page} = await visit("pages/orders?clusters=60");
-    await page.goto(`${page.url().replace("orders", "limits")}&d.reason=${"x".repeat(3_000)}#inverse`, {
+    await page.goto(`${page.url()}&d.reason=${"x".repeat(3_000)}#have`, {
       waitUntil: "commit"
     });
-    await poll(() => page.url()).toMatch(/orders\.html\?state=\w+#state=.*&have$/);
+    await poll(() => page.url()).toMatch(/orders(\.html)?\?state=\w+#state=.*&have$/);
     await clusters(page).toBe("60");
     await poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
 

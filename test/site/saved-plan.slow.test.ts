@@ -71,10 +71,18 @@ describe("a link that was saved with other hardware", () => {
   });
 });
 
-test("a link from 0.8.0 keeps a count that prices chose, as a setting", async () => {
-  const {page, problems} = await visit(
-    "?clusters=2279&machines=13674&basis=demand&platform=acm&provider=vsphere&centraliseMetrics=true&hosts=new&v=15"
-  );
+const LINK_FROM_0_8 =
+  "?clusters=2279&machines=13674&basis=demand&platform=acm&provider=vsphere&centraliseMetrics=true&hosts=new&v=15";
+
+test("a link from 0.8.0 asks for the number of management clusters that was built", async () => {
+  const {page, problems} = await visit(LINK_FROM_0_8);
+  await expect.poll(() => readText(page, ".link-message")).toContain("This plan recorded no result");
+  expect(problems).toEqual([]);
+});
+
+test("a link keeps a recorded count that the rules would lower, as a setting", async () => {
+  const {input} = parseScenarioQuery(LINK_FROM_0_8, catalog);
+  const {page, problems} = await visit(formatScenarioQuery(attachResult(input, {counts: {"": 3}}, catalog), catalog));
   expect(await readHeadline(page)).toContain("3 management clusters");
   await expect.poll(() => readText(page, "#layouts")).toContain("at least 3");
 
