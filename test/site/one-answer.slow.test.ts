@@ -36,7 +36,7 @@ const MONTHLY = "Monthly (OpEx)";
 const AMORTIZED = "Amortized monthly";
 const TCO = "3-year TCO";
 const BUDGET = "P90 budget";
-const CURRENT_LAYOUT = ".layouts .selected [data-label$=TCO] b";
+const CURRENT_LAYOUT = ".layouts .chosen [data-label$=TCO] b";
 
 /** Returns the first group of a pattern, with month names shortened to three letters. */
 function read(text: string, pattern: RegExp): string {
@@ -99,6 +99,7 @@ async function readSite(query: string) {
 
   await openPage("bill");
   await openPools(page);
+  await waitForCurrentResults(page);
   const bom = {
     heading: await text("h1"),
     costs: await page.locator("#nodes tfoot [data-column]").filter({hasText: /[$€]/}).allTextContents(),
