@@ -32,7 +32,7 @@ export function generateLibraryDeclarations(): string {
   const exported = [...extractDocumentedExports(readFileSync("src/library.ts", "utf8")), ...others];
   return [
     ...declareScenarioTypes(),
-    `/** A plan; its JSON Schema is headroom.plan/2. */\nexport interface PlanFile ${convertJsonSchemaToType(JSON.parse(readFileSync("schema/headroom.plan.2.json", "utf8")))}`,
+    declarePlanType(),
     `/** A limit is "hard" if exceeding it causes a failure, "advice" if it is a published maximum, and "policy" if you set it. */\nexport type LimitClass = ${classes};`,
     // The source calls this type LimitSeverity, and its published name must not change.
     "type LimitSeverity = LimitClass;",
@@ -42,41 +42,32 @@ export function generateLibraryDeclarations(): string {
   ].join("\n\n");
 }
 
-/**
- * Declares the types of a scenario. Programs extend `ScenarioInput`, so it cannot be a union. They also assign short
- * regions to it, and read full regions from it. `ReadsAs<T>` allows both: it requires no property of T, but has T's
- * types when it is read, because TypeScript adds no `undefined` to an optional property that it has inferred.
- *
- * Programs also loop over the regions, which takes an iterator that is not optional. Only a member of `Number` can be
- * that for a count. Nothing can call the one declared here, so looping over any other number is still an error.
- */
+function declarePlanType(): string {
+  const schema: JsonSchema = JSON.parse(readFileSync("schema/headroom.plan.3.json", "utf8"));
+  const scenario = {...schema.properties?.scenario, typeName: "StoredScenario"};
+  const type = convertJsonSchemaToType({...schema, properties: {...schema.properties, scenario}});
+  return `/** A plan; its JSON Schema is headroom.plan/3. */\nexport interface PlanFile ${type}`;
+}
+
+/** Declares the types of a scenario: as programs write it, and as Headroom returns it. */
 function declareScenarioTypes(): string[] {
   const written = buildTypedSchema() as JsonSchema;
   const stored = {type: "object", properties: {...written.properties, ...listStoredFieldSchemas()}} as JsonSchema;
   const schema = {type: "string", description: "The schema ID of a scenario file."};
-  const settings = {...written, properties: {...written.properties, schema}};
+  const classes = {...written.properties?.classes, items: {typeName: "FleetRow"}};
+  const settings = {...written, properties: {...written.properties, schema, classes}};
   return [
-    `/** The settings that differ from the defaults, in any form that a scenario file allows. */\nexport interface ScenarioSettings ${convertJsonSchemaToType(settings)}`,
+    `/** The settings that differ from the defaults, in any form that a scenario file allows. */\nexport interface ScenarioInput ${convertJsonSchemaToType(settings)}`,
+    "/** Another name for `ScenarioInput`. */\nexport type ScenarioSettings = ScenarioInput;",
     `/** Settings as Headroom returns them, without short forms. */\nexport interface StoredScenario ${convertJsonSchemaToType(stored)}`,
     '/** A row of the fleet table: a group of similar clusters. */\nexport type FleetRow = Omit<StoredRow, "machineDeployments"> & Partial<Pick<StoredRow, "machineDeployments">>;',
-    'type StoredRow = NonNullable<StoredScenario["classes"]>[number];',
-    // Programs assign ScenarioSettings to ScenarioInput, so only a function's argument can have shorter rows.
-    'type ScenarioArgument = Omit<ScenarioSettings, "classes"> & {readonly classes?: readonly FleetRow[]};',
-    'type Region = NonNullable<StoredScenario["regions"]>[number];',
-    "type Boxed<T> = {[Key in keyof T]: [T[Key]]};",
-    "type ReadsAs<T> = {[Key in keyof T & string]?: [T[Key]]} extends Boxed<infer Loose> ? Loose : never;",
-    "declare global {\n  interface Number {\n    [Symbol.iterator](notIterable: never): never;\n  }\n}",
-    'type RegionCount = number & ReadsAs<readonly Region[] & {"0": Region}> & {[Symbol.iterator]?(...none: never[]): Iterator<Region>};',
-    "type Regions = readonly (Region | (string & ReadsAs<Region>))[] | RegionCount;",
-    '/** The settings that differ from the defaults. `regions` keeps the form that you assign, such as a number. */\nexport interface ScenarioInput extends Omit<ScenarioSettings, "regions"> {\n  readonly regions?: Regions;\n}'
+    'type StoredRow = NonNullable<StoredScenario["classes"]>[number];'
   ];
 }
 
-/** Makes a declaration accept every form of a scenario, and return the stored form. */
+/** Makes a declaration return the stored form of a scenario. */
 function selectScenarioTypes(code: string): string {
-  return code
-    .replace(/(readonly scenario|\)): ScenarioInput/g, "$1: StoredScenario")
-    .replace(/(scenario\??): ScenarioInput/g, "$1: ScenarioArgument");
+  return code.replace(/(readonly scenario|\)): ScenarioInput/g, "$1: StoredScenario");
 }
 
 /** An exported function or interface in a source file, with its doc comment. */
@@ -107,6 +98,8 @@ function extractSignature(text: string): string {
 
 /** The subset of JSON Schema that Headroom's schemas use. */
 interface JsonSchema {
+  /** A declared type to use instead of the schema. It is not part of JSON Schema. */
+  readonly typeName?: string;
   readonly type?: string | readonly string[];
   readonly description?: string;
   readonly $comment?: string;
@@ -130,15 +123,13 @@ const primitiveTypes: Readonly<Record<string, string>> = {
   null: "null"
 };
 
-/** This `$comment` marks a schema property that older stored plans can lack, but that the library always returns. */
-export const ADDED_FIELD_SCHEMA_COMMENT = "Plans that were stored before this field came lack it.";
-
 /**
  * Converts a JSON Schema to the source text of a TypeScript type, with its descriptions as doc comments.
  *
  * @throws Error if the schema has an unsupported type
  */
 export function convertJsonSchemaToType(schema: JsonSchema, indent = ""): string {
+  if (schema.typeName) return schema.typeName;
   if (Object.keys(schema).every((key) => key === "description" || key === "$comment")) return "unknown";
   if ("const" in schema) return JSON.stringify(schema.const);
   if (schema.enum) return schema.enum.map((value) => JSON.stringify(value)).join(" | ");
@@ -165,7 +156,7 @@ function convertObjectSchema({properties, required = [], additionalProperties}: 
   const inner = `${indent}  `;
   const lines = Object.entries(properties ?? {}).map(([key, schema]) => {
     const comment = schema.description ? `${inner}/** ${schema.description.replaceAll("*/", "* /")} */\n` : "";
-    const isRequired = required.includes(key) || schema.$comment === ADDED_FIELD_SCHEMA_COMMENT;
+    const isRequired = required.includes(key);
     return `${comment}${inner}readonly ${formatPropertyName(key)}${isRequired ? "" : "?"}: ${convertJsonSchemaToType(schema, inner)};\n`;
   });
   return `{\n${lines.join("")}${indent}}`;

@@ -13,7 +13,7 @@ import {formatInventoryImportMessage} from "../importers/table/messages.js";
 import {getErrorMessage} from "../lib/common/text/parse.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {hardwareKeys} from "../lib/inputs/scenario/unnamed-region.js";
-import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
+import {formatFlagName, type ParsedCommand} from "./arguments.js";
 import type {CliEnvironment} from "./environment.js";
 
 export interface ImportContext {
@@ -52,7 +52,7 @@ export async function importScenarioListsFromFiles(
       today: command.today ?? files.today,
       scenario: {...scenario, ...input},
       geography,
-      isLegacy: !isArgument,
+      resizesPlan: !isArgument,
       keepsRegions: regions !== undefined,
       keepsShares: command.hasShares ?? false,
       // As on the site, the argument's objects choose what no flag or saved plan does.
@@ -60,7 +60,7 @@ export async function importScenarioListsFromFiles(
         !isArgument ||
         (provider ?? regions ?? hostedControlPlanes ?? command.scenario ?? command.approvedFile) !== undefined
     };
-    const label = isArgument ? file : `${formatFlagAsTyped(key, command)} ${file}`;
+    const label = isArgument ? file : `${formatFlagName(key)} ${file}`;
     const log = (lines: readonly string[]) => {
       for (const line of lines) files.log(`${label}: ${line}`);
     };

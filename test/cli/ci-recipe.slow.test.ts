@@ -55,7 +55,7 @@ function actionStep(base = "", changes: Record<string, string> = {}): Step {
   const inputs = {package: "", token: "", ...workflow.jobs.headroom.steps.at(-1).with, ...changes};
   const [, review = expect.unreachable()] = actionSteps({
     ...Object.fromEntries(Object.entries(inputs).map(([name, value]) => [`inputs.${name}`, value])),
-    "inputs.snapshots || inputs.looks": "",
+    "inputs.snapshots": "",
     "github.event.pull_request.base.sha || github.event.before": base,
     "github.event.pull_request.number": ""
   });
@@ -91,8 +91,8 @@ describe("the manual's CI recipe", () => {
     writeFileSync(join(cwd, "fleet.json"), scenario);
     expect(await run({run: approve, env: {}}, "2026-12-31")).toMatchObject({status: 0});
 
-    const {approval, firstOrder} = JSON.parse(git(cwd, "show", "HEAD:./approved.json"));
-    expect([approval.date, approval.clusters[0], firstOrder.clusters]).toEqual(["2026-12-31", 600, 720]);
+    const {approval, summary} = JSON.parse(git(cwd, "show", "HEAD:./approved.json"));
+    expect([approval.date, approval.clusters[0], summary.sizedForClusters]).toEqual(["2026-12-31", 600, 720]);
   });
 
   test("runs every week, and on the day on which a deadline's month begins", () => {

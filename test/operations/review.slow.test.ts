@@ -4,6 +4,7 @@ import {describe, expect, test} from "vitest";
 import {parseArguments} from "../../src/cli/arguments.js";
 import {runCliCommand} from "../../src/cli/run.js";
 import {addDays} from "../../src/lib/model/base/forecast-dates.js";
+import type {BomRow} from "../../src/library.js";
 import {describeChangesBetweenSnapshots} from "../../src/operations/changes.js";
 import {parseClusterSnapshot} from "../../src/operations/health-check/snapshot.js";
 import {fitMetricTrendsToSnapshots} from "../../src/operations/observed-growth.js";
@@ -219,19 +220,19 @@ describe("verify --cluster", () => {
     expect(await asksForVpcs(2, " --clusters 180")).toEqual([true, true]);
   });
 
-  test("lists each difference from the baseline plan (--made-by) with its likely cause", async () => {
+  test("lists each difference from the baseline plan (--baseline) with its likely cause", async () => {
     const snapshots = [snapshotOn(day(12), 140, [/database \d+/, "database 1900000000"])];
     const saved = {clusters: 100, machines: 2_200, platform: "flux", capiVersion: "v1.13"};
-    const {differences} = await runReview(snapshots, " --made-by plan.json", saved);
+    const {differences} = await runReview(snapshots, " --baseline plan.json", saved);
     expect(differences.filter((sentence) => !/Likely cause|probably/.test(sentence))).toEqual([]);
     expect(differences.join("\n")).toMatch(
       /^The management cluster has 140 workload clusters; the plan has 100.*\nThe platform is .*Argo CD.*Flux.*\nThe Cluster API version is v1.12; the plan has v1.13[\s\S]*The etcd quota is 2 GiB; the plan has 8 GiB.*\n.*size measured 1,900 MB.*needs defragmentation/
     );
   });
 
-  test("reports no differences for a cluster that matches the baseline plan (--made-by)", async () => {
+  test("reports no differences for a cluster that matches the baseline plan (--baseline)", async () => {
     const saved = {clusters: 140, machines: 3_080, platform: "argo-cd", capiVersion: "v1.12"};
-    const {bought} = JSON.parse(
+    const {bom} = JSON.parse(
       (
         await headroom("plan --cluster 1.txt --scenario plan.json", [formatSnapshot(lines)], {
           ...saved,
@@ -240,10 +241,12 @@ describe("verify --cluster", () => {
         })
       ).output
     );
-    const nodes = bought.lines.map(
-      ({lineId, count, vcpu, memoryGiB}: {lineId: string} & Record<"count" | "vcpu" | "memoryGiB", {plan: number}>) =>
-        `nodes ${count.plan} ${lineId.endsWith("control-plane") ? "control-plane" : "worker"} ${vcpu.plan} ${memoryGiB.plan}Gi 100Gi`
-    );
+    const nodes = (bom as BomRow[])
+      .filter((row) => row.nodes)
+      .map(
+        (row) =>
+          `nodes ${row.nodes} ${row.id.endsWith("control-plane") ? "control-plane" : "worker"} ${row.vcpuPerNode} ${row.memoryGiBPerNode}Gi 100Gi`
+      );
     const snapshot = snapshotOn(
       day(12),
       140,
@@ -251,7 +254,7 @@ describe("verify --cluster", () => {
       ["=2147483648", "=8589934592"],
       [/\napi-server .*/g, ""]
     );
-    expect((await runReview([snapshot], " --made-by plan.json", saved)).differences).toEqual([
+    expect((await runReview([snapshot], " --baseline plan.json", saved)).differences).toEqual([
       expect.stringMatching(/^No differences/)
     ]);
   });

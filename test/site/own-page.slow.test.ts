@@ -59,7 +59,7 @@ describe("pages added to a fresh clone", () => {
     const fleet = {clusters: 60, machines: 900};
     const today = "2027-01-15";
     expect(JSON.parse((await page.locator("#results").textContent()) ?? "")).toEqual({
-      nodes: plan(fleet, {today}).totals.nodes.plan,
+      nodes: plan(fleet, {today}).summary.nodes,
       savedClusters: 60,
       tco: explain(fleet, "summary.tcoUsd", {today}).value,
       vcpu: risk(fleet, {draws: 100, today}).results.vcpu,
@@ -84,13 +84,6 @@ describe("pages added to a fresh clone", () => {
     const [{tcoUsd = 0} = {}] = sweep({horizon: [12]}, {clusters: 60, regions}, {tco: true});
     const charts = page.locator(".chart", {hasText: `$${Math.round(tcoUsd).toLocaleString("en-US")}`});
     await expect.poll(() => charts.count(), {timeout: 60_000}).toBe(1);
-    expect(problems).toEqual([]);
-  });
-
-  test("the example from release 0.6.0 plots a bar for each BOM line", async () => {
-    const {page, problems} = await open("pages/release-0.6.0.html?clusters=400&machines=20000");
-    const lines = bom({clusters: 400, machines: 20_000});
-    await expect.poll(() => page.locator("main svg [aria-label=bar] rect").count()).toBe(lines.length);
     expect(problems).toEqual([]);
   });
 

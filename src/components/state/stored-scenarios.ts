@@ -7,7 +7,7 @@ import {parseComparison} from "../../lib/analyses/compare/workbook.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {SavedScenario, SavedScenarios} from "../../lib/inputs/scenario/file.js";
 import {parseSavedScenarios, serializeSavedScenarios} from "../../lib/inputs/scenario/file.js";
-import {formatSettingsQuery, markUnrecorded, parseSavedScenarioQuery} from "../../lib/inputs/scenario/link.js";
+import {formatSettingsQuery, parseSavedScenarioQuery} from "../../lib/inputs/scenario/link.js";
 import {readBrowserStorage, writeBrowserStorage} from "./browser-storage.js";
 import {getTodayIsoDate} from "./today.js";
 
@@ -58,5 +58,5 @@ const readLastOptions = (catalog: Catalog): readonly SavedCopy[] =>
   parseComparison(`d.with=${encodeURIComponent(readBrowserStorage("comparison"))}`, catalog).copies;
 
 function parseOption(query: string, catalog: Catalog): SavedCopy {
-  return {input: markUnrecorded(parseSavedScenarioQuery(query, catalog), catalog), name: ""};
+  return {input: parseSavedScenarioQuery(query, catalog).input, name: ""};
 }

@@ -17,7 +17,6 @@ import {
   appendQueryParameters,
   extractPageSpecificQueryParams,
   formatScenarioQuery,
-  markUnrecorded,
   type ParsedScenarioQuery,
   parseScenarioQuery
 } from "../../lib/inputs/scenario/link.js";
@@ -57,8 +56,7 @@ export function readScenarioFromUrl(catalog: Catalog, fallback: ScenarioInput): 
 
   // Before version 15, milestones did not set the fleet size of a link.
   const isSized = link.earlierRelease && link.earlierRelease.version < 15;
-  const sized = isSized ? link.input : resolveFleetSize(link.input, catalog, getTodayIsoDate());
-  const input = markUnrecorded({...link, input: sized}, catalog);
+  const input = isSized ? link.input : resolveFleetSize(link.input, catalog, getTodayIsoDate());
   return {...link, input, baseline: baseline ?? input, sheet, copies, problems};
 }
 

@@ -8,7 +8,6 @@ import {buildDesignReport} from "../analyses/designs/report.js";
 import {runSteps} from "../analyses/designs/steps.js";
 import {forecastGrowth} from "../analyses/growth/forecast.js";
 import {listSpending, type SpendingRow} from "../analyses/growth/spending.js";
-import {openSavedPlan} from "../analyses/legacy/migrate.js";
 import {type LinkRow, type RegionRow, toLinkRows, toRegionRows} from "../analyses/regions/rows.js";
 import {MAX_SWEEP_SCENARIOS} from "../analyses/sweep/grid.js";
 import {parsePartialDate} from "../common/text/dates.js";
@@ -21,15 +20,16 @@ import {parseScenarioObject, validateScenario} from "../inputs/scenario/file.js"
 import {withVersion} from "../inputs/scenario/file-version.js";
 import {separateResize} from "../inputs/scenario/fleet/overruled-rows.js";
 import {hasRegionalProfiles} from "../inputs/scenario/fleet/profiles.js";
-import {markUnrecorded, type ScenarioWithAlternatives} from "../inputs/scenario/link.js";
+import type {ScenarioWithAlternatives} from "../inputs/scenario/link.js";
 import {locateRegions} from "../inputs/scenario/locate.js";
-import {mergeSettings} from "../inputs/scenario/machine-ratio.js";
+import {countMachines, mergeSettings} from "../inputs/scenario/machine-ratio.js";
 import {resizeRegionList} from "../inputs/scenario/resize-regions.js";
 import {omitResult} from "../inputs/scenario/saved-result.js";
 import {type FieldValidationError, formatFieldValidationError} from "../inputs/scenario/scenario.js";
 import {expandShortForms, keepLastSpelling} from "../inputs/scenario/short-forms.js";
 import {planBom} from "../model/plan/bom-plan.js";
 import {type PreparedScenario, prepareScenario} from "../model/plan/prepare.js";
+import {openSavedPlan} from "../model/plan/saved-counts.js";
 import {
   type BomRow,
   type DesignRow,
@@ -55,8 +55,6 @@ export interface RowSource {
   readonly getToday: () => string;
   /** Finds a valid setting that the plan cannot use. Without this function, the plan ignores such settings. */
   readonly findUnusableInput?: (prepared: PreparedScenario) => FieldValidationError | undefined;
-  /** Whether a BOM for today's fleet has the rows that adjust its upfront cost to the first order, as on the site. */
-  readonly adjustsTodaysBom?: boolean;
 }
 
 export interface DateOptions {
@@ -77,8 +75,7 @@ export type SweepResult<Key extends keyof ScenarioInput, Tco extends boolean = f
 export function listBomRows(source: RowSource, scenario: ScenarioInput = {}, options: DateOptions = {}): BomRow[] {
   const {input, catalog} = readScenario(source, scenario, options);
   const planned = planBom(input, catalog);
-  const isAdjusted =
-    (source.adjustsTodaysBom || input.sizedFor === "first-order") && isUpfrontAdjusted(planned.ordered);
+  const isAdjusted = isUpfrontAdjusted(planned.ordered);
   const money = isAdjusted ? forecastGrowth(input, catalog, resolveToday(source, options)).money : undefined;
   return toBomRows({bomPlan: planned, money});
 }
@@ -182,17 +179,25 @@ function varyScenario(
   const varied: ScenarioInput = expandShortForms({...combination});
   const {regions, ...others} = varied;
   const resizesRegions = Number.isInteger(combination.regions) && namesRegions(scenario);
+  const base = scaleMachines(scenario, varied);
   const input = resizesRegions
     ? mergeVaried(
-        withVersion(resizeRegionList(validateSettings(scenario), validateScenario({regions}).regions?.length ?? 1)),
+        withVersion(resizeRegionList(validateSettings(base), validateScenario({regions}).regions?.length ?? 1)),
         others
       )
-    : mergeVaried(scenario, varied);
+    : mergeVaried(base, varied);
 
   const changesCloud = !("discountPercent" in varied) && ("priceBook" in varied || "provider" in varied);
   const losesDiscount =
     changesCloud && scenario.discountPercent && misplacesDiscount(validateSettings(scenario), validateSettings(input));
   return losesDiscount ? {...input, discountPercent: 0} : input;
+}
+
+/** Keeps the machines per cluster of a scenario that states both counts, as the CLI does. */
+function scaleMachines(scenario: ScenarioInput, {clusters}: ScenarioInput): ScenarioInput {
+  const {machines, clusters: stated, classes} = scenario;
+  if (typeof clusters !== "number" || typeof machines !== "number" || !stated || classes?.length) return scenario;
+  return {...scenario, machines: countMachines(clusters, machines / stated)};
 }
 
 const namesRegions = (scenario: ScenarioInput): boolean =>
@@ -251,7 +256,7 @@ export function openScenario(
 
   const priced = source.getPricedCatalog(located);
   const {input, catalog} = prepareScenario(located, priced, resolveToday(source, options));
-  return {input: openSavedPlan(markUnrecorded({...parsed, input}, catalog), catalog), catalog};
+  return {input: openSavedPlan(input, catalog), catalog};
 }
 
 export function resolveToday({getToday}: RowSource, {today = getToday()}: DateOptions): string {

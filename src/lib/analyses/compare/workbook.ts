@@ -3,7 +3,7 @@
 import {computeFnv1aHash} from "../../common/text/parse.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
-import {formatScenarioQuery, markUnrecorded, parseScenarioQuery} from "../../inputs/scenario/link.js";
+import {formatScenarioQuery, parseScenarioQuery} from "../../inputs/scenario/link.js";
 import {pickChosenFields} from "../../inputs/scenario/scenario.js";
 import {MAX_OPTIONS} from "./comparison.js";
 import {formatComparisonQuery, parseComparisonQuery} from "./link.js";
@@ -110,7 +110,7 @@ export function parseComparison(query: string, catalog: Catalog): ParsedComparis
   const parameters = new URLSearchParams(query);
   const text = parameters.get(BASELINE_PARAMETER);
   const parsed = text ? parseScenarioQuery(text, catalog) : undefined;
-  const baseline = parsed && markUnrecorded(parsed, catalog);
+  const baseline = parsed?.input;
   const {comparison, problems} = parseComparisonQuery(parameters.get(COPIES_PARAMETER) ?? "", catalog, MAX_OPTIONS);
 
   const copies = comparison.scenarios.map((input, index) => ({
