@@ -543,7 +543,7 @@
     - "Summary,3-year TCO: note,,Excludes licenses,Excludes licenses,Excludes licenses"
     - Summary,TCO change from this plan,USD,-51204,0,75178
     - Summary,Hardware,,"8 VMs, 64 vCPU","14 VMs, 88 vCPU","16 VMs, 128 vCPU"
-    - Summary,Peak WAN traffic,Mbit/s,114,0,0
+    - Summary,Peak WAN traffic,Mbit/s,113,0,0
     - Summary,Worst round trip,,89 ms,Local,Local
     - Summary,If us-east-1 fails,,Management stops. Restored in 2.4 h,Others stay managed,Fails over
     - 3-year TCO by tier,Control plane,USD,40970,63945,86470
