@@ -4,13 +4,14 @@ import {getSelected, type Sheet} from "../../lib/analyses/compare/sheet/sheet.js
 import {reportActionFailure} from "../load-failure.js";
 import {waitForFirstPlanRender} from "../state/live-plan.js";
 import {loadOptionNames} from "../state/option-names.js";
-import {getSheet} from "../state/options.js";
+import {getSheet, type Variant} from "../state/options.js";
 import type {ScenarioStore} from "../state/store.js";
 import {createFactRow} from "./fact-rows.js";
 
-export async function openOptionsDialog(store: ScenarioStore): Promise<void> {
+/** @param shown the suggested layouts that are on screen */
+export async function openOptionsDialog(store: ScenarioStore, shown: readonly Variant[] = []): Promise<void> {
   try {
-    (await import("../sheet/options-dialog.js")).showOptionsDialog(store);
+    (await import("../sheet/options-dialog.js")).showOptionsDialog(store, shown);
   } catch (error) {
     if (!reportActionFailure(error)) throw error;
   }

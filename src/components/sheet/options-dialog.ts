@@ -19,7 +19,8 @@ import {
   resolveVariant,
   storeAddition,
   useVariant,
-  type Variant
+  type Variant,
+  withSuggestions
 } from "../state/options.js";
 import {openCopy} from "../state/saved-copies.js";
 import type {ScenarioStore} from "../state/store.js";
@@ -38,15 +39,20 @@ interface Offer extends Pick<Variant, "changes" | "name"> {
   readonly tco: number | undefined;
 }
 
-export function showOptionsDialog(store: ScenarioStore): void {
+/**
+ * @param shown the suggested layouts that are on screen. They become options with the one that is added, because
+ * another fleet size could otherwise replace a design that the user is comparing.
+ */
+export function showOptionsDialog(store: ScenarioStore, shown: readonly Variant[] = []): void {
   store.settle();
   const {catalog, value} = store;
   const currency = getDisplayCurrency(value);
   const close = () => dialog.close();
+  const compared = withSuggestions(store, shown);
 
   function renderOffer({title, note, tco, ...variant}: Offer): HTMLElement {
-    const resolve = () => resolveVariant(store, {optionId: getSheet(store).selected, ...variant});
-    const isAdded = findOption(getSheet(store), resolve().option.id) !== undefined;
+    const resolve = () => resolveVariant(store, {optionId: compared.selected, ...variant}, compared);
+    const isAdded = findOption(compared, resolve().option.id) !== undefined;
     const add = () => {
       close();
       storeAddition(store, resolve().sheet, `Added ${title}.`);
@@ -74,7 +80,11 @@ export function showOptionsDialog(store: ScenarioStore): void {
     renderSection("Saved in this browser", Promise.resolve(listStored(store, close)))
   ];
   const label = formatTcoLabel(completeScenario(value, catalog).horizon);
-  const lead = el("p", "footnote", `Every option follows your fleet and your prices. Amounts are the ${label}.`);
+  const lead = el(
+    "p",
+    "footnote",
+    `Each is the plan on screen with one change, and follows your fleet and your prices. Amounts are the ${label}.`
+  );
   const dialog = createDialog("Add option", el("div", "", lead, sections), {className: "option-dialog"});
   showDialog(dialog);
 }
@@ -147,13 +157,16 @@ function renderWhatIf(store: ScenarioStore, close: () => void): ElementChild {
   return el("section", "", el("h3", "", "The current what-if"), el("p", "", `${changes.join("; ")}.`), row);
 }
 
-async function listLayouts({value}: ScenarioStore): Promise<Offer[]> {
+async function listLayouts(store: ScenarioStore): Promise<Offer[]> {
+  const {value} = store;
+  // The failure that only the plan on screen is sized for is no requirement.
+  const isRequired = (getSheet(store).shared.survive ?? undefined) === value.survive;
   const {rows} = await ask("options", value, {args: ["all"], channel: CHANNEL, isDisposable: true});
   return rows
     .filter(({isCurrent}) => !isCurrent)
     .map((row) => ({
       title: row.name,
-      note: [row.description, row.problem].filter(Boolean).join(". "),
+      note: [row.description, (row.keepsLevel || isRequired) && row.problem].filter(Boolean).join(". "),
       tco: hasPrice(row) ? row.offer.design.tco : undefined,
       changes: row.changes
     }));

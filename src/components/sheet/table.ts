@@ -64,9 +64,15 @@ export function createSheetTable(name: string): UpdatablePageSection<SheetView> 
   }
 
   const update = () => view && show(view);
+  const listSuggestedLayouts = () =>
+    view?.sheet?.columns.flatMap(({request}) => (request.changes && !request.place ? request : [])) ?? [];
   const wanPrice = createWanPriceControl();
   const regionChoice = createRegionChoice();
-  const add = createButton("Add option", async () => openOptionsDialog(await getScenarioStore()), "screen-only");
+  const add = createButton(
+    "Add option",
+    async () => openOptionsDialog(await getScenarioStore(), listSuggestedLayouts()),
+    "screen-only"
+  );
   const toggle = createButton(
     "",
     () => {

@@ -13,8 +13,10 @@ import {
   applyOption,
   createSheet,
   findOption,
+  getSelected,
   type Sheet,
-  selectOption
+  selectOption,
+  updateOption
 } from "../../lib/analyses/compare/sheet/sheet.js";
 import {applyChanges} from "../../lib/analyses/designs/candidates/settings.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
@@ -46,6 +48,22 @@ export function resolveVariant(
 
   const after = omitFieldsWithNoEffect(applyChanges(applyOption(sheet, option).input, changes));
   return addVariant(sheet, optionId, after, store.sheetContext, name);
+}
+
+/** Returns the sheet with some suggestions as options, as far as that leaves room for one more. */
+export const withSuggestions = (store: ScenarioStore, suggestions: readonly Variant[]): Sheet =>
+  suggestions.reduce(
+    (sheet, variant) => (sheet.options.length < MAX_OPTIONS - 1 ? resolveVariant(store, variant, sheet).sheet : sheet),
+    getSheet(store)
+  );
+
+/** Sets the failure that every option must survive. The selected one follows it, whatever it was sized for. */
+export function requireSurvival(store: ScenarioStore, survive: NonNullable<ScenarioInput["survive"]>): void {
+  const sheet = getSheet(store);
+  const {id, changes} = getSelected(sheet);
+  const value = survive === "none" ? null : survive;
+  const required = {...sheet, shared: {...sheet.shared, survive: value}};
+  store.setSheet("survive" in changes ? updateOption(required, id, {changes: {...changes, survive: value}}) : required);
 }
 
 /** Stores a sheet with one more option, or says why it cannot. Returns whether it did. */

@@ -1,6 +1,6 @@
 // Calculates one column of the comparison sheet.
 
-import {sum} from "d3-array";
+import {max, sum} from "d3-array";
 import {getDisplayCurrency} from "../../common/text/currency.js";
 import {splitSentences} from "../../common/text/format.js";
 import {countManageableClusters} from "../../model/plan/capacity.js";
@@ -13,6 +13,7 @@ import {type LargestFailures, summarizeLargestFailures} from "../failure/largest
 import type {GrowthForecast} from "../growth/forecast.js";
 import {buildOrderBom} from "../growth/order-bom.js";
 import {sumWorkloadLicenses} from "../growth/workload-licenses.js";
+import {toLinkRows} from "../regions/rows.js";
 import {computeHostingCost, type HostingCost} from "./hosting-cost.js";
 import {getLayoutTitle} from "./layout-title.js";
 
@@ -43,6 +44,8 @@ export interface ColumnFigures extends DesignFigures {
 export interface ColumnOutlook extends LargestFailures {
   /** The region whose loss `regionFailure` describes. */
   readonly region: string;
+  /** The longest round trip in ms after that failover, if it exceeds the maximum. */
+  readonly slowTakeoverMs: number | undefined;
   /** The title of the risk that could change the decision, or "". Amounts are in USD. */
   readonly risk: string;
 }
@@ -76,6 +79,9 @@ function assessOutlook(forecast: GrowthForecast, region: string): ColumnOutlook 
   return {
     ...summarizeLargestFailures(forecast.plan, forecast.catalog, MAX_TESTED_HUBS, region),
     region,
+    slowTakeoverMs: max(toLinkRows(forecast.plan, forecast.catalog), ({failedHub, slow, roundTripMs}) =>
+      failedHub === region && slow ? roundTripMs : undefined
+    ),
     risk: splitSentences(decisive?.text ?? "")[0] ?? ""
   };
 }

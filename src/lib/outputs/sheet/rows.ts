@@ -4,7 +4,7 @@ import {max} from "d3-array";
 import type {CostParts} from "../../analyses/designs/assessment/tco-parts.js";
 import type {FailureSummary} from "../../analyses/failure/largest.js";
 import type {ColumnFigures} from "../../analyses/queries/column.js";
-import {formatRoundTrip} from "../../analyses/regions/round-trips.js";
+import {formatMs, formatRoundTrip} from "../../analyses/regions/round-trips.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../common/text/currency.js";
 import {formatCount, formatList, formatNumber, lowerFirst} from "../../common/text/format.js";
 import {formatTcoLabel} from "../../model/cost/cost.js";
@@ -181,9 +181,10 @@ const createRegionFailureRow = (sheet: ComparisonSheet): Row => ({
 
     const {isCovered, unmanaged, brief, impact} = outlook.regionFailure;
     const history = outlook.historyRegions.includes(outlook.region) ? "Metrics history is lost" : "";
+    const distance = outlook.slowTakeoverMs && `Then ${formatMs(outlook.slowTakeoverMs)}, over the limit`;
     const isHub = hubs.includes(outlook.region);
     if (isCovered && isHub && (unmanaged > 0 || level === "region"))
-      return {text: "Fails over", tone: "good", note: history};
+      return {text: "Fails over", tone: "good", note: [distance, history].filter(Boolean).join(". ")};
     if (!unmanaged) return {text: "Others stay managed", note: history};
     return {
       text: hubs.length > 1 ? impact : "Management stops",
