@@ -43,7 +43,7 @@ describe("the map", () => {
 
     const after = await readTco(page);
     const change = (toNumber(after) - toNumber(before)).toLocaleString("en-US");
-    expect(await page.locator(".what-if-price").textContent()).toContain(`${after}, +$${change} from the baseline`);
+    await expect.poll(() => page.locator(".plan-state").textContent()).toContain(`TCO vs. baseline: +$${change}`);
 
     await page.locator(".plan-state").getByRole("button", {name: "Undo"}).click();
     await expect.poll(() => readMap(page)).toContain("manages 74");
@@ -56,7 +56,7 @@ describe("the map", () => {
     const index = (await readColumns(page)).findIndex(({name}) => name === "Centralized");
     const thumbnail = page.locator(".sheet .thumbnail").nth(index);
     expect(await thumbnail.getAttribute("aria-label")).toMatch(/^Map: \d+ in Frankfurt$/);
-    expect(await thumbnail.locator("[stroke-dasharray]").count(), "slow links").toBeGreaterThan(0);
+    expect(await thumbnail.locator("path[stroke='var(--warm)']").count(), "slow links").toBeGreaterThan(0);
 
     await combobox(page, "Region").focus();
     await expect.poll(() => readMap(page)).toContain("manages 32");
@@ -69,11 +69,17 @@ describe("the map", () => {
     expect(problems).toEqual([]);
   });
 
-  test("keeps the page of eight regions under 2,000 px, and fills one 16:9 slide", async () => {
-    const {page, problems} = await open(eightRegions);
+  test("keeps the page of eight regions under 2,000 px", async () => {
+    const {page} = await open(eightRegions);
     await revealAllSections(page);
     await waitForCurrentResults(page);
     expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThan(2_000);
+  });
+
+  test("fills one 16:9 slide with eight regions", async () => {
+    const {page, problems} = await open(eightRegions);
+    await readColumns(page);
+    await revealAllSections(page);
     expect((await page.locator("main").innerText()).match(/WAN costs/g)).toHaveLength(1);
 
     const svg = await downloadText(page, "Options as a slide (SVG)");
@@ -104,7 +110,7 @@ describe("the map", () => {
     await waitForCurrentResults(page);
     const listFiles = () => page.evaluate(() => performance.getEntriesByType("resource").map(({name}) => name));
     expect(await page.locator("#map").isVisible()).toBe(false);
-    expect((await listFiles()).join()).not.toContain("/land");
+    expect((await listFiles()).join()).not.toContain("/data/land");
 
     await button(page, "Set the regions' locations").click();
     for (const [region, place] of Object.entries({dc1: "Leeds", dc2: "53.3, -6.3"})) {

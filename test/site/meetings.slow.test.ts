@@ -19,7 +19,7 @@ test.each([
   "Example; clusters 40; answer chargeback=12; check undo; check link; check files",
   "Bank; method NKP guide; clusters 525; approve",
   "Bank; add-option AWS (3-year commitment); clusters 500; use-option 2; check undo; check sheet; check link",
-  "Insurer; growth-model linear; keep-option; rename-option 1; check sheet; remove-option 2; check sheet; check files"
+  "Insurer; growth-model linear; keep-option; rename-option 1; check sheet; remove-option 2; check sheet; page Overview; check files"
 ])("%s", async (script) => {
   await replay(script);
 });
