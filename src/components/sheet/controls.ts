@@ -46,7 +46,7 @@ export function createWanPriceControl(): UpdatablePageSection<PageSheet> {
 
 /** Creates the heading "If Frankfurt fails", in which the region is a menu. */
 export function createRegionChoice(): UpdatablePageSection<PageSheet> {
-  const select = el("select", {"aria-label": "Region that fails"});
+  const select = el("select", {class: "screen-only", "aria-label": "Region that fails"});
   const name = el("span", {"aria-hidden": "true"});
   select.addEventListener("change", () => showFailedRegion(select.value));
   const element = el("span", "", "If ", el("span", "region-choice", name, select), " fails");
