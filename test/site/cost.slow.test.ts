@@ -187,7 +187,7 @@ describe("the Cost page", () => {
     // Half a cent on about 500 core-years is under $10.
     await expect
       .poll(() => page.locator("#books b[role=status]").textContent(), {timeout: 60_000})
-      .toMatch(/costs? (\$\d less than|the same as) .* over 3 years$/);
+      .toMatch(/costs? (\$\d less than|the same as) .* over 3 years\.$/);
     expect(problems).toEqual([]);
   }, 240_000);
 

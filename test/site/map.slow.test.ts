@@ -85,7 +85,7 @@ describe("the map", () => {
     const svg = await downloadText(page, "Options as a slide (SVG)");
     const [, width = 0, height = 0] = /viewBox="0 0 (\d+) (\d+)"/.exec(svg)?.map(Number) ?? [];
     expect(width / height).toBeCloseTo(16 / 9, 5);
-    for (const text of ["Sao Paulo", await readTco(page)]) expect(svg).toContain(`>${text}<`);
+    for (const text of ["Singapore", await readTco(page)]) expect(svg).toContain(`>${text}<`);
     expect(svg).not.toContain("var(--");
     expect(problems).toEqual([]);
   });
