@@ -176,7 +176,8 @@ describe.each(["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"])(
       expect(scenarios.length).toBeGreaterThan(20);
       for (const {link, file = "", settings} of scenarios) {
         const {input} = link ? parseScenarioQuery(readQuery(link), catalog) : parseScenarioFile(file, catalog);
-        const stored = {...shared, ...settings};
+        // The setting that chose the count of 0.7.0 is still accepted, but no longer exists.
+        const {legacyCount: _, ...stored}: ScenarioInput & {legacyCount?: boolean} = {...shared, ...settings};
         const expected = {
           ...omitUnused(release < "0.5.0" ? withEarlierMeaning(stored) : stored),
           // These releases came out in December 2026, so "auto" meant January.

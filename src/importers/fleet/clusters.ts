@@ -29,13 +29,7 @@ import type {ClusterEntry, ClusterList} from "./fleet-rows.js";
 import {tabulateClusters} from "./fleet-rows.js";
 import {describeImportedFleet, type ImportedFleet} from "./imported-fleet.js";
 import {describeUncountable} from "./map-list.js";
-import {
-  type Ambiguity,
-  createQuestion,
-  mergeChoices,
-  OpenQuestionError,
-  type Question
-} from "./questions.js";
+import {type Ambiguity, createQuestion, mergeChoices, OpenQuestionError, type Question} from "./questions.js";
 import {type FleetTable, readFleetTable} from "./read-list.js";
 import {mergeSpellings, unescapeFormula} from "./region-spellings.js";
 import {placeClusters} from "./sites.js";
