@@ -25,6 +25,9 @@ inputs:
 runs:
   using: composite
   steps:
+    - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+      with:
+        node-version: 26
     - name: Install Headroom
       shell: bash
       env:

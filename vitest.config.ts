@@ -44,7 +44,7 @@ export default defineConfig({
   test: {
     env: {TZ: "UTC", COLUMNS: ""},
     maxWorkers: 2,
-    experimental: {fsModuleCache: true},
+    fsModuleCache: true,
     projects: [
       {
         test: {

@@ -109,7 +109,7 @@ const PAGE_SIZE = 200;
 
 async function* readRange(call: Call, prefix: string): AsyncGenerator<EtcdKeyValue> {
   const end = base64(`${prefix.slice(0, -1)}${String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1)}`);
-  for (let from = base64(prefix), more = true; more; ) {
+  for (let from = base64(prefix), more = true; more;) {
     const page = rangeResponseSchema.parse(await call("kv/range", {key: from, range_end: end, limit: PAGE_SIZE}));
     for (const {key, value, version} of page.kvs) {
       yield {key: Buffer.from(key, "base64").toString(), value: Buffer.from(value, "base64"), version};

@@ -234,6 +234,6 @@ export async function findGoProgramSource(name: GoProgramName): Promise<string> 
 export async function checkGoToolchain(): Promise<string | null> {
   return runGoCommand(prepareGoModule("etcd").folder, ["list", "-m"]).then(
     () => null,
-    ({message}: Error) => `${message}: install Go 1.26 or newer from https://go.dev/dl`
+    ({message}: Error) => `${message}: install Go 1.27 or newer from https://go.dev/dl`
   );
 }

@@ -5,7 +5,7 @@
 //   npm run fuzz -- walks "Bank; provider aws"   Replays the steps of one.
 
 import {spawnSync} from "node:child_process";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {mutated} from "../test/fuzz/mutated.js";
 import {findReaderFault} from "../test/fuzz/reader-fault.js";
 import {readers} from "../test/fuzz/readers.js";
@@ -14,7 +14,7 @@ const args = process.argv.slice(2);
 const newSeed = Date.now() % 1e9;
 
 if (args[0] === "walks") fuzzSite(...args.slice(1));
-else fuzzParsers(...args.map(Number));
+else await fuzzParsers(...args.map(Number));
 
 function fuzzSite(walks = "30", seed = String(newSeed)): void {
   const command = [
@@ -28,7 +28,7 @@ function fuzzSite(walks = "30", seed = String(newSeed)): void {
   process.exitCode = spawnSync(process.execPath, command, {env, stdio: "inherit"}).status ?? 1;
 }
 
-function fuzzParsers(inputs = 100_000, seed = newSeed): void {
+async function fuzzParsers(inputs = 100_000, seed = newSeed): Promise<void> {
   const numRuns = Math.ceil(inputs / readers.length);
   console.log(`${numRuns * readers.length} texts, seed ${seed}`);
 
@@ -37,10 +37,13 @@ function fuzzParsers(inputs = 100_000, seed = newSeed): void {
       const fault = findReaderFault(reader, text);
       if (fault) throw new Error(fault);
     });
-    const {failed, counterexample, errorInstance} = fc.check(property, {seed, numRuns, endOnFailure: true});
-    console.log(
-      `${reader.name}: ${failed ? `${(errorInstance as Error).message}\nfor ${JSON.stringify(counterexample)?.slice(0, 3_000)}` : "no finding"}`
-    );
-    if (failed) process.exitCode = 1;
+    try {
+      await fc.assert(property, {seed, numRuns, endOnFailure: true});
+      console.log(`${reader.name}: no finding`);
+    } catch (error) {
+      const {message, cause} = error as Error;
+      console.log(`${reader.name}: ${(cause as Error).message}\n${message.slice(0, 3_000)}`);
+      process.exitCode = 1;
+    }
   }
 }

@@ -1,6 +1,7 @@
 // Lets Node import TypeScript: `node --import ./scripts/register-typescript.js`.
 
-import {register} from "node:module";
+import {registerHooks} from "node:module";
+import {load, resolve} from "./typescript-hooks.js";
 
-register("./typescript-hooks.js", import.meta.url);
+registerHooks({load, resolve});
 process.setSourceMapsEnabled(true);

@@ -4,7 +4,7 @@
 import {createHash} from "node:crypto";
 import {existsSync, mkdirSync, readFileSync, renameSync, writeFileSync} from "node:fs";
 import {fileURLToPath} from "node:url";
-import {transform, version} from "esbuild";
+import {transformSync, version} from "esbuild";
 
 const cacheDirectory = new URL(`../node_modules/.cache/typescript-${version}/`, import.meta.url);
 
@@ -20,20 +20,20 @@ export function resolve(specifier, context, nextResolve) {
 }
 
 /** Compiles a TypeScript module to JavaScript with an inline source map, and leaves other modules to Node. */
-export async function load(url, context, nextLoad) {
+export function load(url, context, nextLoad) {
   if (!isTypeScript(url)) return nextLoad(url, context);
-  return {format: "module", source: await compile(fileURLToPath(url)), shortCircuit: true};
+  return {format: "module", source: compile(fileURLToPath(url)), shortCircuit: true};
 }
 
 /** Compiles a file, or reads the result from the cache, which is keyed by the file's path and content. */
-async function compile(sourcefile) {
+function compile(sourcefile) {
   const source = readFileSync(sourcefile, "utf8");
   const cached = fileURLToPath(
     new URL(createHash("sha1").update(sourcefile).update(source).digest("hex"), cacheDirectory)
   );
   if (existsSync(cached)) return readFileSync(cached, "utf8");
 
-  const {code} = await transform(source, {loader: "ts", sourcefile, sourcemap: "inline", sourcesContent: false});
+  const {code} = transformSync(source, {loader: "ts", sourcefile, sourcemap: "inline", sourcesContent: false});
   mkdirSync(cacheDirectory, {recursive: true});
   // Renaming is atomic, so another process never reads half a file.
   writeFileSync(`${cached}.${process.pid}`, code);

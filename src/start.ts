@@ -5,14 +5,7 @@
 import {readFileSync, renameSync, writeFileSync} from "node:fs";
 import {dirname, join} from "node:path";
 import {pathToFileURL} from "node:url";
-import {setFlagsFromString} from "node:v8";
 import {Script} from "node:vm";
-
-// Node 20 optimizes so early that a short command ends before it benefits. Delaying it does not slow long commands.
-// Less inlining also makes each optimization cheaper, which saves about 10% of a plan's CPU time. The young
-// generation is small enough that collecting it on several threads costs more than it saves.
-if (process.version.startsWith("v20."))
-  setFlagsFromString("--interrupt-budget=400000 --max-inlined-bytecode-size-cumulative=200 --no-parallel-scavenge");
 
 interface LoadedModule {
   exports: unknown;

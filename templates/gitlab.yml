@@ -11,7 +11,7 @@
 # To post the comment, set the masked project variable HEADROOM_TOKEN to an access token with the api scope.
 # Without it, the report goes to the job log.
 headroom:
-  image: node:22
+  image: node:26
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
     - if: $CI_PIPELINE_SOURCE == "schedule" && $MANIFESTS != ""

@@ -1,5 +1,5 @@
 import {csvParse} from "d3";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {explain} from "../src/lib/analyses/explain/explain.js";
 import type {LowPlanHigh} from "../src/lib/common/engine/estimates.js";
@@ -161,10 +161,10 @@ describe("platform sizing", () => {
     expect(planOf({components: {harbor: 9}}).totals.vcpu.plan).toBeGreaterThan(planOf({}).totals.vcpu.plan);
   });
 
-  test("fits the components of every platform on the planned nodes", () => {
+  test("fits the components of every platform on the planned nodes", async () => {
     const inOrder = ({low, plan, high}: LowPlanHigh) =>
       0 <= low && low <= plan && plan <= high && Number.isFinite(high);
-    fc.assert(
+    await fc.assert(
       fc.property(scenario, (input) => {
         const planned = planOf({...input, basis: "demand"});
         const parts = listComponents(planned);

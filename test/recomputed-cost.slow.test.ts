@@ -1,7 +1,7 @@
 // Recomputes plan costs from the BOM and the price tables, with code that shares nothing with the cost model. An
 // independent implementation is unlikely to make the same mistakes.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {evaluateAsNumbers} from "../src/lib/common/engine/value.js";
 import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
@@ -359,8 +359,8 @@ const inCloud = fc.constantFrom("aws" as const, "gcp" as const, "azure" as const
 );
 
 describe("an independent cost calculation", () => {
-  test("matches the cloud cost of random fleets", () => {
-    fc.assert(
+  test("matches the cloud cost of random fleets", async () => {
+    await fc.assert(
       fc.property(inCloud, (input) => expectSameCost(planned(input))),
       {numRuns: tries(50, 6)}
     );
@@ -411,7 +411,7 @@ describe("an independent cost calculation", () => {
       commitment: fc.constantFrom("on-demand" as const, "1yr" as const, "3yr" as const)
     });
     const cloud = fc.constantFrom("aws" as const, "gcp" as const, "azure" as const);
-    fc.assert(
+    await fc.assert(
       fc.property(
         cloud,
         terms,
@@ -456,8 +456,8 @@ describe("an independent cost calculation", () => {
     {requiredKeys: []}
   );
 
-  test("matches the on-premises cost of random fleets", () => {
-    fc.assert(
+  test("matches the on-premises cost of random fleets", async () => {
+    await fc.assert(
       fc.property(scenario, fc.constantFrom("existing", "new"), hostChanges, (input, hosts, prices) => {
         const found = planned({...input, priceBook: "onprem", hosts, prices});
         expectSameCost(found);

@@ -26,7 +26,7 @@ jobs:
           ref: ${{github.event.workflow_run.head_sha}}
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 20
+          node-version: 26
           cache: npm
       - run: npm ci && npm run build
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0

@@ -118,7 +118,7 @@ async function waitForCurrentButton(stale: HTMLElement, key: string): Promise<HT
   waiting.add(key);
   settleScenario();
   try {
-    for (const deadline = Date.now() + MAX_WAIT_MS; Date.now() < deadline; ) {
+    for (const deadline = Date.now() + MAX_WAIT_MS; Date.now() < deadline;) {
       await new Promise((resolve) => setTimeout(resolve, 50));
       const current = find();
       if (current && !isStale(current)) return current;

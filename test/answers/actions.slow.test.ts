@@ -11,7 +11,7 @@ import {counterexamples, drawAgreementCases, referenceCases, reopenApproved, ris
 import {quickChecks, slowChecks} from "./statements.js";
 import {openPlan} from "./user.js";
 
-const drawn = drawAgreementCases(Infinity, Number(process.env.SEED ?? 1), "2027-08-30");
+const drawn = await drawAgreementCases(Infinity, Number(process.env.SEED ?? 1), "2027-08-30");
 const checks = {...quickChecks, ...slowChecks};
 
 describe.each(Object.entries(checks))("%s", (name, check) => {

@@ -107,8 +107,8 @@ describe("consistency between outputs", () => {
         ]);
   });
 
-  test("shows the same totals in every output for random fleets", () => {
-    const inputs = drawScenarios(tries(60), SEED);
+  test("shows the same totals in every output for random fleets", async () => {
+    const inputs = await drawScenarios(tries(60), SEED);
     expect(inputs.flatMap((input) => disagreements(input))).toEqual([]);
   });
 

@@ -10,8 +10,8 @@ test.each([1, 2, 3])("seed %d draws each pair of options", (seed) => {
       expect(new Set(rows.map((row) => `${row[i]} ${row[j]}`)).size).toBe(first * second);
 });
 
-test("the shorter run has Thanos with a first order and with today's fleet", () => {
-  const inputs = drawAgreementCases(28, 1, "2027-08-30").map((draw) => draw().input);
+test("the shorter run has Thanos with a first order and with today's fleet", async () => {
+  const inputs = (await drawAgreementCases(28, 1, "2027-08-30")).map((draw) => draw().input);
   const sizings = inputs.filter(({centraliseMetrics}) => centraliseMetrics).map(({sizedFor = "today"}) => sizedFor);
   expect(new Set(sizings)).toEqual(new Set(["first-order", "today"]));
 });

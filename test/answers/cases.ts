@@ -1,7 +1,7 @@
 // Draws the scenarios on which the library, the CLI and the site must agree, each written in the ways that users write it.
 
 import {cross, greatest, randomLcg, range, shuffler, sort} from "d3";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {approvePlan} from "../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
@@ -106,8 +106,8 @@ export function drawChoices(seed: number): number[][] {
 }
 
 /** Draws scenarios that also use the rarer settings, for checks that need no forecast. */
-export const drawScenarios = (count: number, seed: number): ScenarioInput[] =>
-  fc.sample(scenario, {numRuns: count, seed});
+export const drawScenarios = async (count: number, seed: number): Promise<ScenarioInput[]> =>
+  await fc.sample(scenario, {numRuns: count, seed});
 
 export interface AgreementCase {
   readonly name: string;
@@ -127,7 +127,7 @@ function saveFile(input: ScenarioInput, today: string): string {
 }
 
 /** Draws a case for each row of `drawChoices()`, up to `count`. An approved one is reopened on `today` with a larger fleet. */
-export function drawAgreementCases(count: number, seed: number, today: string): (() => AgreementCase)[] {
+export async function drawAgreementCases(count: number, seed: number, today: string): Promise<(() => AgreementCase)[]> {
   const draws = fc.record({
     clusters: logUniformReal(20, 1_500).map(Math.round),
     perCluster: logUniformReal(6, 45).map(Math.round),
@@ -136,29 +136,32 @@ export function drawAgreementCases(count: number, seed: number, today: string): 
   });
 
   const rows = drawChoices(seed).slice(0, count);
-  return fc.sample(draws, {numRuns: rows.length, seed}).map(({clusters, perCluster, elapsed, factor}, index) => () => {
-    const row = rows[index] ?? [];
-    const isReopened = row.at(-1) === 1;
-    const written = isReopened ? addMonths(today, -elapsed) : today;
-    const inMonths = (months: number) => `${addMonths(written, months + 1).slice(0, 7)}-01`;
-    const choices = [listGrowthModes(clusters, inMonths), infrastructures, placements, methods, sizings].map(
-      (list, position) => list[row[position] ?? 0] as Choice
-    );
-    const first: ScenarioInput = Object.assign(
-      {clusters, machines: clusters * perCluster},
-      ...choices.map(({stored}) => stored)
-    );
+  return (await fc.sample(draws, {numRuns: rows.length, seed})).map(
+    ({clusters, perCluster, elapsed, factor}, index) =>
+      () => {
+        const row = rows[index] ?? [];
+        const isReopened = row.at(-1) === 1;
+        const written = isReopened ? addMonths(today, -elapsed) : today;
+        const inMonths = (months: number) => `${addMonths(written, months + 1).slice(0, 7)}-01`;
+        const choices = [listGrowthModes(clusters, inMonths), infrastructures, placements, methods, sizings].map(
+          (list, position) => list[row[position] ?? 0] as Choice
+        );
+        const first: ScenarioInput = Object.assign(
+          {clusters, machines: clusters * perCluster},
+          ...choices.map(({stored}) => stored)
+        );
 
-    if (isReopened) return reopenApproved(first, written, today, Math.round(factor * clusters));
-    return createCase(
-      first,
-      today,
-      Object.assign(
-        {clusters, machinesPerCluster: perCluster},
-        ...choices.map((choice) => choice.written ?? choice.stored)
-      )
-    );
-  });
+        if (isReopened) return reopenApproved(first, written, today, Math.round(factor * clusters));
+        return createCase(
+          first,
+          today,
+          Object.assign(
+            {clusters, machinesPerCluster: perCluster},
+            ...choices.map((choice) => choice.written ?? choice.stored)
+          )
+        );
+      }
+  );
 }
 
 function createCase(input: ScenarioInput, today: string, written: AgreementCase["written"] = input): AgreementCase {

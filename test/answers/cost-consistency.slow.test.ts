@@ -15,7 +15,7 @@ import {tries} from "../support/tries.js";
 import {drawScenarios} from "./cases.js";
 
 const today = "2026-12-22";
-const fleets = [withServices, ...drawScenarios(tries(40, 4), 31)];
+const fleets = [withServices, ...(await drawScenarios(tries(40, 4), 31))];
 
 describe("monthly cost", () => {
   test("is the same to the cent in the plan, layout comparison, decision memo, order list, BOM and JSON", () => {

@@ -1,6 +1,6 @@
 // Gives one fleet as flags, a list, a scenario file, a library call and a site link, and expects one answer.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {expect, test} from "vitest";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {formatScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
@@ -23,7 +23,7 @@ const fleets = fc.record({
 const pickAnswer = ({summary, bom, purchases}: PlanFile) => ({summary, bom, purchases});
 
 test("a fleet has the same BOM, costs and gate results however it is given", async () => {
-  const property = fc.asyncProperty(fleets, async ({clusters, workers, ...settings}) => {
+  const property = fc.property(fleets, async ({clusters, workers, ...settings}) => {
     const machines = clusters * (3 + workers);
     const scenario: ScenarioInput = {clusters, machines, ...settings};
     const files = {

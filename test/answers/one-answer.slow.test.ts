@@ -22,7 +22,7 @@ import {tries} from "../support/tries.js";
 import {type AgreementCase, drawAgreementCases, platformCases, serverCases} from "./cases.js";
 
 const cases = [
-  ...drawAgreementCases(tries(Infinity, 16), Number(process.env.SEED ?? 1), "2027-08-30"),
+  ...(await drawAgreementCases(tries(Infinity, 16), Number(process.env.SEED ?? 1), "2027-08-30")),
   ...Object.values(serverCases),
   ...platformCases
 ];

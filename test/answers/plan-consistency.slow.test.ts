@@ -1,5 +1,5 @@
 import {pairs} from "d3-array";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {
   computeFleetSizingWithCostTotals,
@@ -83,7 +83,7 @@ describe("fleet growth", () => {
       steps: fc.array(fc.double({min: 1.01, max: 1.25, noNaN: true}), {minLength: 20, maxLength: 20})
     });
     await fc.assert(
-      fc.asyncProperty(drags, ({density, start, grows, steps, ...settings}) => {
+      fc.property(drags, ({density, start, grows, steps, ...settings}) => {
         const fleets = [{clusters: start, machines: start * density}];
         for (const step of steps) {
           const larger = {...(fleets.at(-1) as Fleet)};

@@ -2,7 +2,7 @@
 
 import {range} from "d3-array";
 import {csvParse} from "d3-dsv";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {checkApproval} from "../../src/cli/approval-check.js";
 import {findUrgentOrder} from "../../src/lib/analyses/growth/approval-status.js";
@@ -162,22 +162,22 @@ function listDays({months, growth}: GrowthForecast, count: number): {today: stri
   });
 }
 
-describe.each(Object.entries(hosting))("drawn approvals on %s", (name, variants) => {
-  const scenarios = fc
-    .sample(
+describe.each(Object.entries(hosting))("drawn approvals on %s", async (name, variants) => {
+  const scenarios = (
+    await fc.sample(
       realisticFleet.filter(({clusters}) => clusters >= 50 && clusters <= 1_000),
       {numRuns: tries(10, 5), seed: name.length}
     )
-    .map(
-      (fleet, index): ScenarioInput => ({
-        ...toScenario(fleet),
-        hosts: "existing",
-        sizedFor: "first-order",
-        horizon: 24,
-        ...variants[index % variants.length],
-        ...growthPatterns[index % growthPatterns.length]
-      })
-    );
+  ).map(
+    (fleet, index): ScenarioInput => ({
+      ...toScenario(fleet),
+      hosts: "existing",
+      sizedFor: "first-order",
+      horizon: 24,
+      ...variants[index % variants.length],
+      ...growthPatterns[index % growthPatterns.length]
+    })
+  );
   let failures = 0;
 
   test.each(scenarios)("keep failing until the order is approved: %j", (input) => {

@@ -1,7 +1,7 @@
 // Checks that --fail-on passes only for a fleet that was counted, and that a report opens with its verdict.
 
 import {groups, range, sum} from "d3-array";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {commandLine, commandOutput} from "../support/cli-files.js";
 import {formatSizedCluster, listOverlayFiles} from "../support/cluster-manifests.js";
@@ -96,7 +96,7 @@ test("a drawn fleet gets its true count in every form, or fails the check", asyn
     pools: fc.integer({min: 1, max: 3}),
     replicas: fc.integer({min: 1, max: 30})
   });
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(cluster, {minLength: 1, maxLength: 12}),
     fc.nat(2),
     async (drawn, labelColumn) => {

@@ -1,6 +1,6 @@
 // Generates scenarios with extreme values, for property tests.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {onPremCostInputMinimums} from "../../src/lib/inputs/catalog/price-books.js";
 import type {FieldDefinition} from "../../src/lib/inputs/scenario/field-kinds.js";
 import {type ScenarioInput, scenarioFields} from "../../src/lib/inputs/scenario/fields.js";

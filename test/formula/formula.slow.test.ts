@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {computeLayoutBlastRadiusAndLatency} from "../../src/lib/analyses/designs/candidates/layouts.js";
 import {explain} from "../../src/lib/analyses/explain/explain.js";
@@ -47,8 +47,8 @@ describe("explanation formulas", () => {
 
   test("evaluate to the explained value for random and extreme scenarios", async () => {
     const inputs = [
-      ...fc.sample(scenario, {numRuns: scenarios, seed}),
-      ...fc.sample(extremeScenario(await priceBook("onprem")), {numRuns: scenarios / 2, seed}),
+      ...(await fc.sample(scenario, {numRuns: scenarios, seed})),
+      ...(await fc.sample(extremeScenario(await priceBook("onprem")), {numRuns: scenarios / 2, seed})),
       {clusters: 90, controlPlaneMachines: 0, hostedControlPlanes: "hypershift", tenants: {ocm: 30, own: 2}} as const,
       {clusters: 90, controlPlaneMachines: 0, hostedControlPlanes: "kamaji", provider: "metal3"} as const,
       // Volumes determine the node count.
@@ -83,12 +83,12 @@ describe("explanation formulas", () => {
     expect(findings.mismatches).toEqual([]);
   });
 
-  test("evaluate to the explained value for rollouts, layouts and failures", () => {
+  test("evaluate to the explained value for rollouts, layouts and failures", async () => {
     const hosted = {clusters: 90, controlPlaneMachines: 0, hostedControlPlanes: "kamaji", provider: "metal3"} as const;
     for (const input of [
       ...scenarioPresets.map(({input}) => input),
       hosted,
-      ...fc.sample(scenario, {numRuns: 20, seed})
+      ...(await fc.sample(scenario, {numRuns: 20, seed}))
     ]) {
       const planned = evaluateWithExplanations(() => buildTraceablePlan(input, catalog));
       check(evaluateWithExplanations(() => traceCreationAndUpgradeTimes(planned, catalog)));
@@ -117,9 +117,9 @@ describe("explanation formulas", () => {
     expect(findings.mismatches).toEqual([]);
   });
 
-  test("evaluate to the explained value for workload cluster sizing", () => {
+  test("evaluate to the explained value for workload cluster sizing", async () => {
     const fleet = plan({clusters: 300}, catalog);
-    for (const input of [{}, ...fc.sample(workloadInput, {numRuns: tries(200), seed})])
+    for (const input of [{}, ...(await fc.sample(workloadInput, {numRuns: tries(200), seed}))])
       check(evaluateWithExplanations(() => computeTraceableWorkloadClusterSizing(fleet, input, {catalog, reference})));
     expect(findings.mismatches).toEqual([]);
   });

@@ -1,6 +1,6 @@
 // Generates random mutations of valid inputs.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {uniform} from "../support/distributions.js";
 
 /** Fragments that often break parsers: delimiters, extreme numbers, prototype keys and long repetitions. */

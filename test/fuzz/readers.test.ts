@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {tries} from "../support/tries.js";
 import {mutated} from "./mutated.js";
@@ -8,10 +8,10 @@ import {readers} from "./readers.js";
 describe("input fuzzing", () => {
   // `npm run fuzz` tries many more inputs, with a new seed each time.
   for (const reader of readers) {
-    test(`parses mutated ${reader.name} or rejects them with a clear error`, () => {
+    test(`parses mutated ${reader.name} or rejects them with a clear error`, async () => {
       for (const text of reader.texts) expect(() => reader.read(text)).not.toThrow();
       const property = fc.property(mutated(reader.texts), (text) => findReaderFault(reader, text) === undefined);
-      fc.assert(property, {seed: 17, numRuns: tries(150)});
+      await fc.assert(property, {seed: 17, numRuns: tries(150)});
     });
   }
 

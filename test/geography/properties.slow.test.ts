@@ -1,7 +1,7 @@
 // Draws fleets in real places, and checks their hubs against measured round trips instead of Headroom's estimates.
 
 import {max, min, range, sum} from "d3-array";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {designs, regions as listRegions, plan, sweep} from "../../src/library.js";
@@ -96,12 +96,12 @@ const scale = (fleet: Fleet, factor: number): Fleet => ({
   machines: factor * fleet.machines
 });
 
-const check = (property: (fleet: Fleet) => void, numRuns = 30, drawn = fleets) =>
-  fc.assert(fc.property(drawn, property), {numRuns, endOnFailure: true});
+const check = async (property: (fleet: Fleet) => void, numRuns = 30, drawn = fleets) =>
+  await fc.assert(fc.property(drawn, property), {numRuns, endOnFailure: true});
 
 describe("a fleet in real places", () => {
-  test("keeps its regions in order, has a hub at its home, and is managed from the nearest hubs", () => {
-    check((fleet) => {
+  test("keeps its regions in order, has a hub at its home, and is managed from the nearest hubs", async () => {
+    await check((fleet) => {
       const {names, hubs, links} = place(fleet);
       expect(names).toEqual(fleet.regions.map(({name}) => name));
       expect(hubs[0]).toBe(names[0]);
@@ -109,17 +109,17 @@ describe("a fleet in real places", () => {
     });
   });
 
-  test("has the same hubs, assignments and TCO in any order of the other regions", () => {
+  test("has the same hubs, assignments and TCO in any order of the other regions", async () => {
     // Growth leaves remainders, which go to the earlier regions and can tip a node size.
     const getTco = (fleet: Fleet) => sweep({}, {...fleet, growthPercent: 0}, {...options, tco: true})[0]?.tcoUsd ?? 0;
-    check((fleet) => {
+    await check((fleet) => {
       expect(place(reorder(fleet)).managers).toEqual(place(fleet).managers);
       expect(Math.abs(getTco(reorder(fleet)) / getTco(fleet) - 1)).toBeLessThanOrEqual(0.01);
     }, 15);
   });
 
-  test("has no tiny hub next door to a large region that would serve as well", () => {
-    check((fleet) => {
+  test("has no tiny hub next door to a large region that would serve as well", async () => {
+    await check((fleet) => {
       const {hubs, links, names} = place(fleet);
       const others = fleet.regions.slice(1).filter(({name}) => isLocated(name));
       const serves = (name: string) =>
@@ -131,9 +131,9 @@ describe("a fleet in real places", () => {
     });
   });
 
-  test("stays within 200 ms if its chosen number of hubs can", () => {
+  test("stays within 200 ms if its chosen number of hubs can", async () => {
     const withCount = fleets.filter(({managementRegions}) => managementRegions !== undefined);
-    check(
+    await check(
       (fleet) => {
         const {hubs, worstMs} = place(fleet);
         fc.pre(findBestMs(fleet, hubs.length) <= MAX_MS - getTolerance(fleet));
@@ -144,8 +144,8 @@ describe("a fleet in real places", () => {
     );
   });
 
-  test("gets the latency warning exactly if a link is slow", () => {
-    check((fleet) => {
+  test("gets the latency warning exactly if a link is slow", async () => {
+    await check((fleet) => {
       const {worstMs} = place(fleet);
       const isWarned = plan(fleet, options).notices.some(({code}) => code === "latency");
       if (isWarned) expect(worstMs).toBeGreaterThan(MAX_MS - getTolerance(fleet));
@@ -153,11 +153,11 @@ describe("a fleet in real places", () => {
     });
   });
 
-  test("adds no management cluster for distance alone, but is advised the fewest hubs within 200 ms", () => {
+  test("adds no management cluster for distance alone, but is advised the fewest hubs within 200 ms", async () => {
     const automatic = fleets.filter(
       (fleet) => !fleet.layout && !fleet.survive && findBestMs(fleet, 1) > MAX_MS + getTolerance(fleet)
     );
-    check(
+    await check(
       (fleet) => {
         // If one management cluster lasts beyond the planning horizon, only distance can call for another.
         fc.pre(place({...scale(fleet, 2), layout: "multi"}).count === 1);
@@ -189,8 +189,8 @@ describe("a fleet in real places", () => {
   test.each([
     ["fleet", (fleet: Fleet): ScenarioInput => fleet],
     ["fleet table", toTable]
-  ])("closes no hub as the %s grows in proportion", (_, toScenario) => {
-    check((fleet) => {
+  ])("closes no hub as the %s grows in proportion", async (_, toScenario) => {
+    await check((fleet) => {
       let hubs: string[] = [];
       for (const factor of [1, 1.13, 1.3, 1.7, 2, 3, 4]) {
         const clusters = Math.round(factor * fleet.clusters);

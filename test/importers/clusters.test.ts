@@ -1,5 +1,5 @@
 import {sum} from "d3-array";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {parseClusterList} from "../../src/importers/fleet/clusters.js";
 import {scenarioFields} from "../../src/lib/inputs/scenario/fields.js";
@@ -103,14 +103,14 @@ describe("cluster list import", () => {
     ]);
   });
 
-  test("preserves fleet totals when it merges rows", () => {
+  test("preserves fleet totals when it merges rows", async () => {
     const row = fc.tuple(
       fc.integer({min: 1, max: 40}),
       fc.constantFrom(0, 1, 3, 5),
       fc.integer({min: 1, max: 300}),
       fc.nat(9)
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(row, {minLength: 1, maxLength: 120, size: "max"}), (rows) => {
         const {value} = parseClusterList(
           `${header.trim()} per cluster,MDs\n${rows.map((cells, at) => `c${at % 7},${cells}`).join("\n")}`,

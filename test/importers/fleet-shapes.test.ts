@@ -1,7 +1,7 @@
 // Writes one drawn fleet in every shape of list, and reads the same fleet back.
 
 import {groups, range, sum} from "d3-array";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {expect, test} from "vitest";
 import {parseClusterList} from "../../src/importers/fleet/clusters.js";
 import {summarizeFleet} from "../support/fleet-lists.js";
@@ -106,8 +106,8 @@ const shapes: Readonly<Record<string, (fleet: readonly Group[]) => Table>> = {
   ]
 };
 
-test.each(Object.entries(shapes))("a fleet is read back from a list of %s", (_, write) => {
-  fc.assert(
+test.each(Object.entries(shapes))("a fleet is read back from a list of %s", async (_, write) => {
+  await fc.assert(
     fc.property(fleets, fc.constantFrom(",", ";", "\t"), fc.boolean(), (fleet, separator, hasTitle) => {
       const text = [...(hasTitle ? [["Estate review"], []] : []), ...write(fleet)]
         .map((cells) => cells.join(separator))

@@ -20,10 +20,13 @@ export function actionSteps(values: Readonly<Record<string, string>>): Step[] {
       return value;
     });
   const {runs} = parse(readFileSync("action.yml", "utf8"));
-  return runs.steps.map(({run, env = {}}: Step) => ({
-    run,
-    env: Object.fromEntries(Object.entries(env).map(([name, text]) => [name, substitute(text)]))
-  }));
+  // The step that installs Node.js is an action of its own, which only GitHub can run.
+  return runs.steps
+    .filter(({run}: Step) => run)
+    .map(({run, env = {}}: Step) => ({
+      run,
+      env: Object.fromEntries(Object.entries(env).map(([name, text]) => [name, substitute(text)]))
+    }));
 }
 
 /** Returns the script of the GitLab CI template as one step. */

@@ -1,7 +1,7 @@
 // Checks that sizing and evaluation use the same margins: an automatic pool is the smallest that passes, unless a named
 // minimum holds it up.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {expect, test} from "vitest";
 import {createExactLowPlanHigh} from "../../src/lib/common/engine/estimates.js";
 import {ANY_VM_SIZE} from "../../src/lib/inputs/scenario/vm-sizes.js";
@@ -71,7 +71,7 @@ const examples: Fleet[] = [
   {clusters: 1_500, machinesPerCluster: 10, controllerNodes: "own", observabilityNodes: "own", etcdNodes: "own"}
 ];
 
-test("an automatic pool is the smallest that passes evaluation, apart from named minimums", () => {
+test("an automatic pool is the smallest that passes evaluation, apart from named minimums", async () => {
   // VMs of any size are not rounded up to a catalog. On existing hosts, a small fleet would get room to grow.
   const onAnySize = {
     provider: "vsphere",
@@ -83,7 +83,7 @@ test("an automatic pool is the smallest that passes evaluation, apart from named
   const property = fc.property(realisticFleet, (fleet) => {
     expect(findOversizedPools({...fleet, ...onAnySize})).toEqual([]);
   });
-  fc.assert(property, {numRuns: tries(400, 150), examples: examples.map((fleet): [Fleet] => [fleet])});
+  await fc.assert(property, {numRuns: tries(400, 150), examples: examples.map((fleet): [Fleet] => [fleet])});
   // The fleet controller and dedicated etcd stay at their minimums in every realistic fleet.
   expect([...seenRoles].sort().join(" ")).toBe(
     "control-plane controllers hosted-control-planes object-store observability platform thanos-compactor thanos-query thanos-store"

@@ -1,7 +1,7 @@
 // Approves generated fleets, and reopens them unchanged and later.
 
 import {range} from "d3-array";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {explain} from "../../src/lib/analyses/explain/explain.js";
 import {approvePlan} from "../../src/lib/analyses/growth/approve.js";
@@ -26,21 +26,21 @@ const variants: ScenarioInput[] = [
 ];
 
 // Linear growth in whole clusters gives the same fleets from any month onward.
-const scenarios = fc
-  .sample(
+const scenarios = (
+  await fc.sample(
     realisticFleet.filter(({clusters}) => clusters <= 2_000),
     {numRuns: 50, seed: 94}
   )
-  .map(
-    (fleet, index): ScenarioInput => ({
-      ...toScenario(fleet),
-      ...variants[index % variants.length],
-      mode: "linear",
-      per: "month",
-      clustersNumber: Math.ceil(fleet.clusters / 50),
-      horizon: HORIZON
-    })
-  );
+).map(
+  (fleet, index): ScenarioInput => ({
+    ...toScenario(fleet),
+    ...variants[index % variants.length],
+    mode: "linear",
+    per: "month",
+    clustersNumber: Math.ceil(fleet.clusters / 50),
+    horizon: HORIZON
+  })
+);
 
 const forecast = (input: ScenarioInput, today = TODAY): GrowthForecast =>
   forecastGrowth(input, getCatalog(input), today);

@@ -1,6 +1,6 @@
 // Draws fleet tables, and checks that regions are independent and that totals stay exact.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {expect, test} from "vitest";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import type {Profiles} from "../../src/lib/inputs/scenario/fleet/profiles.js";
@@ -48,8 +48,8 @@ const listPools = ({bill}: Plan, name: string) =>
       [role, nodes.plan, vcpu.plan, memoryGiB.plan, storageGB.plan].join()
     );
 
-test("each region gets the management clusters and pools that it would get alone", () => {
-  fc.assert(
+test("each region gets the management clusters and pools that it would get alone", async () => {
+  await fc.assert(
     fc.property(fc.noBias(table), settings, (classes, others) => {
       const input: ScenarioInput = {...others, layout: "regional", growthPercent: 0};
       const together = planScenario({...input, classes});
@@ -64,8 +64,8 @@ test("each region gets the management clusters and pools that it would get alone
   );
 });
 
-test("any cluster and machine count is reached exactly, also through a link", () => {
-  fc.assert(
+test("any cluster and machine count is reached exactly, also through a link", async () => {
+  await fc.assert(
     fc.property(table, fc.integer({min: 1, max: 20_000}), fc.nat(500_000), (mix, clusters, extra) => {
       const size = {clusters, machines: 6 * clusters + (extra % (1_000 * clusters))};
       const query = formatScenarioQuery({classes: resizeProfiles(mix, size)}, catalog);
@@ -74,8 +74,8 @@ test("any cluster and machine count is reached exactly, also through a link", ()
   );
 });
 
-test("the other regions take over from any that is lost", () => {
-  fc.assert(
+test("the other regions take over from any that is lost", async () => {
+  await fc.assert(
     fc.property(fc.noBias(table), settings, (classes, others) => {
       const input: ScenarioInput = {...others, classes, survive: "region", growthPercent: 0};
       const planned = planScenario(input);

@@ -1,6 +1,6 @@
 // Generates fleets that a platform team might really plan, and prices them.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {memoize} from "../../src/lib/common/engine/memoize.js";
 import {withPriceBooks} from "../../src/lib/inputs/catalog/catalog-prices.js";
 import type {PriceBookId} from "../../src/lib/inputs/catalog/price-books.js";

@@ -3,7 +3,7 @@
 
 import {range, rollup, sum} from "d3-array";
 import {csvParse} from "d3-dsv";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {type BomLine, buildBom} from "../../src/lib/analyses/bom/bom.js";
 import {approvePlan} from "../../src/lib/analyses/growth/approve.js";
@@ -54,7 +54,7 @@ const kinds: Record<string, (input: ScenarioInput) => ScenarioInput> = {
   guide: (input) => ({...input, basis: "guide"})
 };
 
-const fleets = fc.sample(
+const fleets = await fc.sample(
   realisticFleet.filter(({clusters}) => clusters >= 10 && clusters <= 2_500),
   {numRuns: 6 * Object.keys(kinds).length, seed: 110}
 );

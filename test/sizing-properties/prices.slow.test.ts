@@ -1,6 +1,6 @@
 // Checks that a lower price never raises the TCO.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {expect, test} from "vitest";
 import {forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
@@ -24,7 +24,7 @@ function listPrices(input: ScenarioInput): [id: string, usd: number][] {
     .map(({id, usd}) => [id, usd]);
 }
 
-test("lowering a price never raises the TCO", () => {
+test("lowering a price never raises the TCO", async () => {
   const property = fc.property(
     realisticFleet.filter(({clusters}) => clusters <= 2_000),
     fc.constantFrom("new", "new", "existing"),
@@ -42,5 +42,5 @@ test("lowering a price never raises the TCO", () => {
   const examples = listPrices(fleet).flatMap((_, draw) =>
     ([0.8, 0.15] as const).map((factor): [typeof fleet, "new", number, 0.8 | 0.15] => [fleet, "new", draw, factor])
   );
-  fc.assert(property, {numRuns: examples.length + tries(400, 60), examples});
+  await fc.assert(property, {numRuns: examples.length + tries(400, 60), examples});
 });

@@ -1,6 +1,6 @@
 // Checks the sizing properties on realistic fleets, and on the fleets that once violated them.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {inCities} from "../support/places.js";
 import {tries} from "../support/tries.js";
@@ -127,11 +127,11 @@ describe("the plan for a realistic fleet", () => {
     ["has a price for every BOM line", findUnpricedLines],
     ["has low ≤ plan ≤ high in every range", findUnorderedRanges],
     ["fits the nodes that it buys with one node down", findOverloadedNodes]
-  ])("%s", (_, findViolations) => {
+  ])("%s", async (_, findViolations) => {
     const property = fc.property(realisticFleet, (fleet) => {
       expect(findViolations(fleet)).toEqual([]);
     });
-    fc.assert(property, {numRuns: tries(400, 60), examples: regressions.map((fleet): [Fleet] => [fleet])});
+    await fc.assert(property, {numRuns: tries(400, 60), examples: regressions.map((fleet): [Fleet] => [fleet])});
   });
 });
 

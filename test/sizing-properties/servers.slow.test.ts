@@ -1,7 +1,7 @@
 // Compares the automatic server with every other configuration, over the whole forecast.
 
 import {cross, groups, max, pairs, sort, sum} from "d3-array";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {forecastGrowth, type GrowthForecast} from "../../src/lib/analyses/growth/forecast.js";
 import {lazy} from "../../src/lib/common/engine/value.js";
@@ -22,21 +22,21 @@ const FINALISTS = 8;
 const growths: ScenarioInput[] = [{}, {clustersPercent: 0}, {clustersPercent: 50}, {horizon: 60}, {survive: "zone"}];
 const providers = ["nutanix", "vsphere", "metal3"] as const;
 
-const scenarios = fc
-  .sample(
+const scenarios = (
+  await fc.sample(
     realisticFleet.filter(({clusters}) => clusters <= 3_000),
     {numRuns: FLEETS, seed: 92}
   )
-  .map(
-    (fleet, index): ScenarioInput => ({
-      ...toScenario(fleet),
-      ...growths[index % growths.length],
-      provider: providers[index % providers.length] ?? "nutanix",
-      hosts: "new",
-      // The estimate of purchases below has no licenses. Without a price, servers would be chosen at a nominal one.
-      prices: {"onprem/licence-usd-per-core": 0}
-    })
-  );
+).map(
+  (fleet, index): ScenarioInput => ({
+    ...toScenario(fleet),
+    ...growths[index % growths.length],
+    provider: providers[index % providers.length] ?? "nutanix",
+    hosts: "new",
+    // The estimate of purchases below has no licenses. Without a price, servers would be chosen at a nominal one.
+    prices: {"onprem/licence-usd-per-core": 0}
+  })
+);
 
 const configurations = cross(standardServerParts.cores, standardServerParts.memoryGiB).flatMap(([cores, memoryGiB]) =>
   standardServerParts.diskTB.map((diskTB): ServerSize => ({cores, memoryGiB, diskTB}))
@@ -92,7 +92,7 @@ const hostTypes = fc.record({
   memoryGiB: fc.constantFrom(128, 256, 768),
   diskTB: fc.constantFrom(2, 8, 20)
 });
-const inventories = fc.sample(fc.array(hostTypes, {minLength: 3, maxLength: 3}), {numRuns: FLEETS, seed: 104});
+const inventories = await fc.sample(fc.array(hostTypes, {minLength: 3, maxLength: 3}), {numRuns: FLEETS, seed: 104});
 
 function withHosts(input: ScenarioInput, types: (typeof inventories)[number]): GrowthForecast {
   return forecast({...input, ownHosts: joinHostTypes(types.map((spec) => ({region: "", spec})))});

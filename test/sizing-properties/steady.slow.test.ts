@@ -1,7 +1,7 @@
 // Drags the cluster slider of drawn plans, and checks that the design only moves up.
 
 import {pairs, range} from "d3-array";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {expect, test} from "vitest";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {planBom} from "../../src/lib/model/plan/bom-plan.js";
@@ -29,8 +29,8 @@ function drag(input: SizedInput) {
   });
 }
 
-const drawn = fc
-  .sample(
+const drawn = (
+  await fc.sample(
     fc.tuple(
       realisticFleet.filter(({clusters}) => clusters >= 20 && clusters <= 3_000),
       fc.noBias(
@@ -39,7 +39,7 @@ const drawn = fc
     ),
     {numRuns: tries(60, 16), seed: Number(process.env.SEED ?? 1)}
   )
-  .map(([fleet, settings]) => ({...toScenario(fleet), ...settings, sizedFor: "first-order"}) as SizedInput);
+).map(([fleet, settings]) => ({...toScenario(fleet), ...settings, sizedFor: "first-order"}) as SizedInput);
 
 const [bank, retailer, cloud] = [referenceCases.bank, referenceCases.retailer, referenceCases.cloud].map(
   (create) => create().input as SizedInput

@@ -4,7 +4,7 @@
  * `fc.double` is uniform over bit patterns, not over values: nearly every draw from a range that includes 0 is
  * vanishingly small. Use it only to cover floating-point edge cases.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const STEPS = 2 ** 30;
 

@@ -1,6 +1,6 @@
 // Generates random scenarios for property tests.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {priceBookIds} from "../../src/lib/inputs/catalog/price-books.js";
 import {capiWorkerPoolResourceTypes, commitmentTerms, platformIds} from "../../src/lib/inputs/catalog/vocabulary.js";
 import type {ClusterProfile, FleetDeploymentEnvironment, Region} from "../../src/lib/inputs/scenario/field-kinds.js";

@@ -1,6 +1,6 @@
 // Generates random workload cluster inputs for property tests.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   type PartialWorkloadClusterSettings,
   workloadClusterFieldDefinitions,

@@ -1,7 +1,7 @@
 // Renders a table definition as CSV or as the rows of an Excel sheet, with consistent number formats.
 
 import {sum} from "d3-array";
-import type {Feature, Row} from "write-excel-file/universal";
+import type {Feature, FileContent, Row} from "write-excel-file/universal";
 import {type ColumnDefinitions, getPlannedCellValue} from "../common/text/columns.js";
 import {type CsvCell, formatCsv} from "../common/text/format.js";
 
@@ -98,7 +98,7 @@ export function buildExcelRows<Item>(
  * A write-excel-file plugin that splits each "formula|result" cell into a formula and its cached result. File previews
  * and Excel's Protected View need the cached result, because they do not calculate formulas.
  */
-export const excelFormulaResultCachePlugin: Feature<Blob> = {
+export const excelFormulaResultCachePlugin: Feature<FileContent | string> = {
   files: {
     transform: {"xl/worksheets/sheet{id}.xml": {transform: (xml) => xml.replace(/\|([^<|]*)<\/f>/g, "</f><v>$1</v>")}}
   }

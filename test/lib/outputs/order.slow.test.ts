@@ -1,5 +1,5 @@
 import {csvParse, sum} from "d3";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {strFromU8, unzipSync} from "fflate";
 import {readSheet} from "read-excel-file/node";
 import {describe, expect, test} from "vitest";
@@ -36,8 +36,8 @@ function buildOrderInputs(input: ScenarioInput, horizon = 1) {
 const roundToCents = (usd: number) => Math.sign(usd) * Math.round(Number(Math.abs(100 * usd).toPrecision(15))) + 0;
 
 describe("the totals of the exported list of items to order", () => {
-  test("match the plan's cost to the cent for any scenario", () => {
-    fc.assert(
+  test("match the plan's cost to the cent for any scenario", async () => {
+    await fc.assert(
       fc.property(scenario, (input) => {
         const order = buildOrderInputs(input);
         const {cost} = order[0].ordered;

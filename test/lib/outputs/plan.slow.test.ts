@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {resolvePriceBookId} from "../../../src/lib/inputs/scenario/scenario.js";
 import {planBom} from "../../../src/lib/model/plan/bom-plan.js";
@@ -11,8 +11,8 @@ import {multiRegionScenario} from "../analyses/designs/fleets.js";
 const TODAY = "2026-12-17";
 
 describe("plan JSON file", () => {
-  test("is valid against the schema for any fleet", () => {
-    fc.assert(
+  test("is valid against the schema for any fleet", async () => {
+    await fc.assert(
       fc.property(multiRegionScenario, (input) => {
         fc.pre(Math.abs((input.regions ?? []).reduce((sum, {share}) => sum + share, 0) - 1) < 1e-3);
         const priced = books[resolvePriceBookId(input)];

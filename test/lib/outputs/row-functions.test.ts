@@ -1,5 +1,5 @@
 import {sum} from "d3-array";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {toFleet} from "../../../src/components/workbook/fleet.js";
 import {createPageRowSource} from "../../../src/components/workbook/row-source.js";
@@ -88,8 +88,8 @@ describe("a page's fleet", () => {
     expect(listSweepRows(source, {clusters: [50]}, fleet)[0]?.machines).toBe(1_250);
   });
 
-  test("has the BOM of the link that it came from", () => {
-    fc.assert(
+  test("has the BOM of the link that it came from", async () => {
+    await fc.assert(
       fc.property(scenario, (drawn) => {
         const {input} = parseScenarioQuery(formatScenarioQuery(drawn, catalog), catalog);
         const prepared = prepareScenario(input, source.getPricedCatalog(input), today);

@@ -201,7 +201,7 @@ async function startPrometheus(workspace: LabWorkspace): Promise<string> {
     "--log.level=warn"
   ];
   await startServer(workspace, "prometheus", args, `http://${listen}/-/ready`);
-  for (const end = Date.now() + 60_000; page.scrapes() < 3 && Date.now() < end; ) await sleep(200);
+  for (const end = Date.now() + 60_000; page.scrapes() < 3 && Date.now() < end;) await sleep(200);
   await sleep(2_500); // Wait until Prometheus has stored its second scrape of itself.
   return `http://${listen}`;
 }

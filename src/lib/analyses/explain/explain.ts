@@ -208,7 +208,7 @@ function computeRowTotal(
  */
 export function getPlanValueAtPath(from: unknown, keys: readonly string[], path: string): unknown {
   let value = from;
-  for (let index = 0; index < keys.length; ) {
+  for (let index = 0; index < keys.length;) {
     const [next, consumed] = resolveNextKey(value, keys, index);
     if (next === undefined)
       throw new Error(`${path}: ${JSON.stringify(keys[index])} does not exist; use a path such as totals.nodes.plan`);

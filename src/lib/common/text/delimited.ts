@@ -40,7 +40,7 @@ export function splitDelimitedRows(
   let width = 0;
   let unclosedRow: number | undefined;
 
-  for (let start = 0; start <= text.length && rows.length <= maxRows; ) {
+  for (let start = 0; start <= text.length && rows.length <= maxRows;) {
     const isQuoted = text.charCodeAt(start) === QUOTE;
     const end = isQuoted ? findQuotedCellEnd(text, start) : findUnquotedCellEnd(text, start, separatorCode);
     const cell = end === start ? "" : readCellText(text, start, end, isQuoted);

@@ -53,9 +53,8 @@ export function parseEncoding(label: string): string {
   }
 }
 
-/** Without `stream`, Node 20 decodes Windows-1252 as Latin-1, which has no euro sign. */
 export const decodeLegacyText = (bytes: Uint8Array, encoding: string): string =>
-  new TextDecoder(encoding).decode(bytes, {stream: true});
+  new TextDecoder(encoding).decode(bytes);
 
 /**
  * Returns the encoding whose common characters account for the most bytes.

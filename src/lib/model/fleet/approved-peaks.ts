@@ -26,7 +26,7 @@ export function listOutgrownPeaks(scenario: Scenario, catalog: Catalog): number[
   const approvedGrowth = {...growth, events: [], settings: {...growth.settings, horizon}};
 
   const peaks: number[] = [];
-  for (let month = 0; month < horizon; ) {
+  for (let month = 0; month < horizon;) {
     month = findCalendarEnd(month, {origin: 0, periodsFrom}, approvedGrowth);
     peaks.push(Math.max(...forecast.slice(0, month + 1)));
   }

@@ -1,5 +1,5 @@
 import {sum} from "d3";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
 import {listEndpointRows} from "../../../../src/lib/analyses/bom/endpoints.js";
@@ -28,8 +28,8 @@ function planStorage(input: ScenarioInput) {
 }
 
 describe("the storage table", () => {
-  test("has the BOM's capacity in every region, for any fleet", () => {
-    fc.assert(
+  test("has the BOM's capacity in every region, for any fleet", async () => {
+    await fc.assert(
       fc.property(scenario, fc.constantFrom("onprem", "aws", "azure", "hetzner"), (fleet, book) => {
         const {planned, rows} = planStorage({...fleet, priceBook: book});
         const {lines} = buildBom(planned);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {formatComparisonQuery, parseComparisonQuery} from "../../../../src/lib/analyses/compare/link.js";
 import {applyLegacyDefaults, CURRENT_DEFAULTS_VERSION} from "../../../../src/lib/inputs/scenario/legacy-defaults.js";
@@ -26,13 +26,13 @@ describe("share links for a comparison", () => {
     );
   });
 
-  test("round-trip any comparison", () => {
+  test("round-trip any comparison", async () => {
     const comparisons = fc.record({
       scenarios: fc.array(namedScenario, {minLength: 1, maxLength: 5}),
       pick: fc.option(fc.constant(0), {nil: undefined}),
       reason: fc.string({unit: "grapheme", maxLength: 60})
     });
-    fc.assert(
+    await fc.assert(
       fc.property(comparisons, (comparison) => {
         const {comparison: parsed, problems} = read(formatComparisonQuery(comparison, catalog));
         expect([problems, parsed.pick, parsed.reason]).toEqual([[], comparison.pick, comparison.reason]);
@@ -44,8 +44,10 @@ describe("share links for a comparison", () => {
     );
   });
 
-  test("parse arbitrary text without throwing", () => {
-    fc.assert(fc.property(fc.string({unit: "binary"}), (text) => Array.isArray(read(`?a=${text}&${text}`).problems)));
+  test("parse arbitrary text without throwing", async () => {
+    await fc.assert(
+      fc.property(fc.string({unit: "binary"}), (text) => Array.isArray(read(`?a=${text}&${text}`).problems))
+    );
   });
 
   test("report invalid parameters and keep the valid ones", () => {

@@ -1,6 +1,6 @@
 // Checks that Headroom has one opinion: the automatic plan, the recommendation and the offers next to the plan agree.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {assessDesign} from "../../../../src/lib/analyses/designs/assessment/assess.js";
 import {buildDesignReport} from "../../../../src/lib/analyses/designs/report.js";
@@ -20,11 +20,11 @@ const TODAY = "2026-12-28";
 const search = (input: ScenarioInput): DesignSearchResult => searchDesigns(input, getCatalog(input), TODAY);
 const getTco = (input: ScenarioInput) => forecastGrowth(input, getCatalog(input), TODAY).money?.tco;
 
-test("the automatic plan is within 5 percent of the recommendation for 90 percent of generated fleets", () => {
+test("the automatic plan is within 5 percent of the recommendation for 90 percent of generated fleets", async () => {
   // One in four on-premises fleets buys its servers.
   const hosts = fc.noBias(fc.constantFrom<ScenarioInput>({}, {}, {}, {hosts: "new"}));
-  const fleets = fc
-    .sample(
+  const fleets = (
+    await fc.sample(
       fc.tuple(
         realisticFleet.filter(({clusters}) => clusters <= 3_000),
         hosts
@@ -34,7 +34,7 @@ test("the automatic plan is within 5 percent of the recommendation for 90 percen
         seed: 1 // A share of a small sample varies too much for a new seed every night.
       }
     )
-    .map(([fleet, hosts]) => ({...toScenario(fleet), ...hosts}));
+  ).map(([fleet, hosts]) => ({...toScenario(fleet), ...hosts}));
 
   const apart = fleets.filter((input) => {
     // The recommendation adds hubs for a slow link, which the automatic plan does only on request.

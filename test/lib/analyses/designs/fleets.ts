@@ -1,6 +1,6 @@
 // Provides multi-region fleets for the layout and failure tests.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type {Region} from "../../../../src/lib/inputs/scenario/field-kinds.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {scenario} from "../../../support/scenarios.js";

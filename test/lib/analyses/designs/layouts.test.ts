@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {comparedManagementLayoutIds, planAllLayouts} from "../../../../src/lib/analyses/designs/candidates/layouts.js";
 import {findLargestBlastRadius} from "../../../../src/lib/analyses/failure/messages.js";
@@ -89,8 +89,8 @@ describe("the list of layout options", () => {
     );
   });
 
-  test("matches plan() for every layout, with each blast radius between 0% and 100% of the fleet", () => {
-    fc.assert(
+  test("matches plan() for every layout, with each blast radius between 0% and 100% of the fleet", async () => {
+    await fc.assert(
       fc.property(multiRegionScenario, (input) => {
         const options = listOptions(input);
         expect(options.map(({id}) => id)).toEqual(comparedManagementLayoutIds);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {explainPlanOrFailureValue} from "../../../../src/lib/analyses/failure/explain.js";
 import {analyzeZoneClusterAndRegionOutages as failureOf} from "../../../../src/lib/analyses/failure/failure.js";
@@ -215,8 +215,8 @@ describe("failure analysis", () => {
     );
   });
 
-  test("has consistent cluster counts and finite, non-negative numbers for any fleet", () => {
-    fc.assert(
+  test("has consistent cluster counts and finite, non-negative numbers for any fleet", async () => {
+    await fc.assert(
       fc.property(multiRegionScenario, (input) => {
         const {rows, planned} = analyzeFailures(input);
         const {clusters, regions, hostedControlPlanes} = planned.scenario;

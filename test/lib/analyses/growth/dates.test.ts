@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {parseDate} from "../../../../src/lib/common/text/dates.js";
 import type {FleetSizeMilestone} from "../../../../src/lib/inputs/scenario/field-kinds.js";
@@ -94,13 +94,13 @@ describe("a list of growth milestones (fleet sizes by date)", () => {
     expect(formatMilestones(twoMilestones)).toBe("2027-01:300:6000,2027-07-15:1400:28000");
   });
 
-  test("round-trips through a URL parameter, TSV and JSON", () => {
+  test("round-trips through a URL parameter, TSV and JSON", async () => {
     const milestone = fc.record({
       after: fc.integer({min: 1, max: 400}),
       clusters: fc.integer({min: 1, max: 50_000}),
       more: fc.integer({min: 0, max: 1_000_000})
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(milestone, {maxLength: 60}), (rows) => {
         let date = "2026-12-31";
         const milestones = rows.map(({after, clusters, more: extraMachines}): FleetSizeMilestone => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {type ScenarioInput, scenarioFields} from "../../../../src/lib/inputs/scenario/fields.js";
 import {completeScenario} from "../../../../src/lib/inputs/scenario/scenario.js";
@@ -125,9 +125,9 @@ describe("fleet size by month", () => {
     });
   });
 
-  test("starts at the scenario's fleet and yields valid integer counts in every month", () => {
+  test("starts at the scenario's fleet and yields valid integer counts in every month", async () => {
     const percent = fc.integer({min: -99, max: 1_000});
-    fc.assert(
+    await fc.assert(
       fc.property(scenario, percent, fc.integer({min: 0, max: 120}), (input, clustersPercent, month) => {
         const complete = completeScenario(input, catalog);
         const growth = resolveForecastInputs({...complete, clustersPercent}, TODAY);

@@ -1,5 +1,5 @@
 import {sort, sum} from "d3-array";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
 import {
@@ -264,9 +264,9 @@ const fullOnLastDay: ScenarioInput = {
 };
 
 describe("remaining capacity and scheduled purchases", () => {
-  test("has a step in place when the fleet outgrows its reported capacity", () => {
+  test("has a step in place when the fleet outgrows its reported capacity", async () => {
     let shortages = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fleets, (input) => {
         const forecast = forecastFleet(input, 21);
         const headroom = forecastRemainingCapacity(forecast);
@@ -323,8 +323,8 @@ describe("remaining capacity and scheduled purchases", () => {
     );
   });
 
-  test("reports finite numbers and a capacity equal to the first limit reached, for any scenario", () => {
-    fc.assert(
+  test("reports finite numbers and a capacity equal to the first limit reached, for any scenario", async () => {
+    await fc.assert(
       fc.property(scenario, (input) => {
         const forecast = forecastFleet({...input, growthPercent: 80}, 3);
         const {enough, rows} = forecastRemainingCapacity(forecast);

@@ -1,5 +1,5 @@
 import {csvParse, sum} from "d3";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {buildDecisionMemo} from "../../../../src/lib/analyses/compare/memo.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
@@ -90,9 +90,9 @@ describe("cost summary", () => {
     }
   });
 
-  test("shows the same upfront, monthly and TCO amounts in the CSVs, the memo and the terminal", () => {
+  test("shows the same upfront, monthly and TCO amounts in the CSVs, the memo and the terminal", async () => {
     const inCents = (usd: unknown) => Math.round(100 * Number(usd ?? 0));
-    for (const input of [...fleets, ...fc.sample(scenario, {numRuns: tries(12, 2), seed: 48})]) {
+    for (const input of [...fleets, ...(await fc.sample(scenario, {numRuns: tries(12, 2), seed: 48}))]) {
       const priced = getCatalog(input);
       const planned = plan({...input, horizon: 14}, priced);
       const decisionMemo = buildDecisionMemo(withoutOrder(planned), priced, TODAY);

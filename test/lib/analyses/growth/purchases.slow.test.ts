@@ -1,5 +1,5 @@
 import {csvParse, rollup, sum} from "d3";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
 import {forecastGrowth, type GrowthForecast} from "../../../../src/lib/analyses/growth/forecast.js";
@@ -76,7 +76,7 @@ describe("forecast payments", () => {
     expect(last?.idle).toBe(0);
   });
 
-  test("are consistent with the plan's upfront and monthly costs at any growth rate", () => {
+  test("are consistent with the plan's upfront and monthly costs at any growth rate", async () => {
     const book = fc.constantFrom("onprem", "aws", "azure", "gcp");
     const fleet = fc.record({clusters: fc.integer({min: 20, max: 1_500}), density: fc.integer({min: 3, max: 30})});
     const growth = fc.record({
@@ -84,7 +84,7 @@ describe("forecast payments", () => {
       horizon: fc.integer({min: 1, max: 40})
     });
     const commitments = fc.constantFrom("on-demand", "1yr", "3yr");
-    fc.assert(
+    await fc.assert(
       fc.property(book, fleet, growth, commitments, (priceBook, {clusters, density}, input, commitment) => {
         const forecast = forecastGrowth(
           {clusters, machines: clusters * density, hosts: "new", priceBook, commitment, ...input},
@@ -191,7 +191,7 @@ describe("purchase schedule", () => {
     }
   });
 
-  test("reserves capacity on existing hosts one year at a time", () => {
+  test("reserves capacity on existing hosts one year at a time", async () => {
     const fleet = fc.record({
       clusters: fc.integer({min: 1, max: 2_000}),
       density: fc.integer({min: 3, max: 30}),
@@ -201,7 +201,7 @@ describe("purchase schedule", () => {
         .map((names) => names.map((name) => ({name, share: 1 / names.length})))
     });
     const growth = fc.record({clustersPercent: fc.integer({min: 0, max: 80}), horizon: fc.integer({min: 1, max: 40})});
-    fc.assert(
+    await fc.assert(
       fc.property(fleet, growth, ({clusters, density, ...rest}, input) => {
         const forecast = forecastGrowth(
           {clusters, machines: clusters * density, basis: "demand", ...rest, ...input},
@@ -312,14 +312,14 @@ describe("purchase schedule", () => {
     expect(String(next?.neededBy) > "2027-01-01").toBe(true);
   });
 
-  test("provides the hardware that every month requires and contains no empty purchase", () => {
+  test("provides the hardware that every month requires and contains no empty purchase", async () => {
     const growth = fc.record({
       clustersPercent: fc.integer({min: -30, max: 120}),
       horizon: fc.integer({min: 1, max: 24}),
       purchaseMonths: fc.integer({min: 1, max: 12})
     });
     const fleet = fc.record({clusters: fc.integer({min: 1, max: 700}), density: fc.integer({min: 1, max: 30})});
-    fc.assert(
+    await fc.assert(
       fc.property(fleet, growth, fc.boolean(), ({clusters, density}, input, cloud) => {
         const {clustersPercent} = input;
         const base = {clusters, hosts: "new"} as const;

@@ -1,5 +1,5 @@
 import {csvParse, sum} from "d3";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
 import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
@@ -64,8 +64,8 @@ interface Need {
 describe("cumulative orders cover every month's BOM in every region", () => {
   const runs = {numRuns: tries(40, 5)};
 
-  test("on existing hosts", () => {
-    fc.assert(
+  test("on existing hosts", async () => {
+    await fc.assert(
       fc.property(growingFleet, (fleet) =>
         forEachMonthAndRegion(forecastFor(fleet), ({lines}, delivered) => {
           for (const key of ["vcpu", "memoryGiB", "diskGiB"] as const)
@@ -82,8 +82,8 @@ describe("cumulative orders cover every month's BOM in every region", () => {
     );
   }, 120_000);
 
-  test("on new servers", () => {
-    fc.assert(
+  test("on new servers", async () => {
+    await fc.assert(
       fc.property(growingFleet, (fleet) =>
         forEachMonthAndRegion(
           forecastFor({...fleet, hosts: "new"}),
@@ -105,8 +105,8 @@ describe("cumulative orders cover every month's BOM in every region", () => {
     );
   });
 
-  test("in a cloud", () => {
-    fc.assert(
+  test("in a cloud", async () => {
+    await fc.assert(
       fc.property(growingFleet, (fleet) =>
         forEachMonthAndRegion(forecastFor({...fleet, provider: "aws"}), ({lines}, delivered) => {
           for (const {item} of lines.filter(({quantity}) => quantity))

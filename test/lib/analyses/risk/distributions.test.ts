@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {
   computePriceQuantiles,
@@ -96,11 +96,11 @@ describe("the quantile function of a distribution", () => {
     }
   });
 
-  test("increases with probability and stays within the PERT range", () => {
+  test("increases with probability and stays within the PERT range", async () => {
     const sortedPoints = fc
       .tuple(...[1, 2, 3].map(() => realInRange(0, 1e6)))
       .map((points) => points.sort((a, b) => a - b) as [number, number, number]);
-    fc.assert(
+    await fc.assert(
       fc.property(sortedPoints, fc.boolean(), ([low, likely, high], isPert) => {
         const spread: ParameterDistribution = isPert
           ? pert(low, likely, high)

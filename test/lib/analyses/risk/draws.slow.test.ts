@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {
   type DistributionOverridesByParameterId,
@@ -91,8 +91,8 @@ describe("Monte Carlo simulation", () => {
     expectPlans(input, priced, {"input/clusters": pert(1_000, 1_500, 2_500)}, 12);
   });
 
-  test("matches plan() for any scenario", () => {
-    fc.assert(
+  test("matches plan() for any scenario", async () => {
+    await fc.assert(
       fc.property(scenario, fc.integer({min: 0, max: 1_000}), (input, seed) => {
         expectPlans(input, catalog, {}, 4, seed);
       }),

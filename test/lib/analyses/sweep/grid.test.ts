@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {
   countSweepScenarios,
@@ -118,9 +118,9 @@ describe("axis point spacing", () => {
     expect(generateSpacedValues(0.001, 1_000, 3, "log", 3)).toEqual([0.001, 1, 1_000]);
   });
 
-  test("returns ascending integers within rounding error of the exact linear or logarithmic spacing", () => {
+  test("returns ascending integers within rounding error of the exact linear or logarithmic spacing", async () => {
     const range = fc.tuple(fc.integer({min: 1, max: 50_000}), fc.integer({min: 0, max: 1_950_000}));
-    fc.assert(
+    await fc.assert(
       fc.property(
         range,
         fc.integer({min: 2, max: 60}),

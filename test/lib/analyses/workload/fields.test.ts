@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {
   formatWorkloadClusterQuery,
@@ -57,7 +57,7 @@ describe("workload cluster URL parameters", () => {
     expect(parseWorkloadClusterQuery("?nodes=500")).toEqual({input: {}, problems: []});
   });
 
-  test("round-trip in the same URL as a scenario without affecting it", () => {
+  test("round-trip in the same URL as a scenario without affecting it", async () => {
     const cluster = fc.record(
       {
         nodes: fc.integer({min: 1, max: 100_000}),
@@ -67,7 +67,7 @@ describe("workload cluster URL parameters", () => {
       },
       {requiredKeys: []}
     );
-    fc.assert(
+    await fc.assert(
       fc.property(scenario, cluster, (input, settings) => {
         const scenarioLink = formatScenarioQuery(input, catalog);
         const workloadQuery = formatWorkloadClusterQuery(settings);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import type {PartialWorkloadClusterSettings} from "../../../../src/lib/analyses/workload/fields.js";
 import type {LabeledWorkloadClusterEstimate} from "../../../../src/lib/analyses/workload/figures.js";
@@ -151,8 +151,8 @@ describe("workload cluster model", () => {
 
   const listFigures = ({figures}: WorkloadClusterSizing) => Object.entries(figures);
 
-  test("returns finite estimates with low ≤ likely ≤ high for any valid input", () => {
-    fc.assert(
+  test("returns finite estimates with low ≤ likely ≤ high for any valid input", async () => {
+    await fc.assert(
       fc.property(workloadInput, (settings) => {
         const result = sizeWorkload(settings);
         for (const [name, {low, likely, high}] of listFigures(result)) {
@@ -168,9 +168,9 @@ describe("workload cluster model", () => {
     );
   });
 
-  test("never requires fewer resources for a larger cluster", () => {
+  test("never requires fewer resources for a larger cluster", async () => {
     const size = fc.tuple(fc.integer({min: 1, max: 50_000}), fc.integer({min: 1, max: 50_000}));
-    fc.assert(
+    await fc.assert(
       fc.property(size, ([nodes, extraNodes]) => {
         const small = sizeWorkload({nodes});
         const large = sizeWorkload({nodes: nodes + extraNodes});

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {apportionByWeight, createEvenSplitFormula} from "../../../../src/lib/common/engine/apportion.js";
 import {tries} from "../../../support/tries.js";
@@ -38,8 +38,8 @@ describe("proportional allocation", () => {
     expect(apportionByWeight(2, [0.25, 0.5, 0.25])).toEqual([1, 1, 0]);
   });
 
-  test("matches a reference implementation of the Sainte-Laguë method", () => {
-    fc.assert(
+  test("matches a reference implementation of the Sainte-Laguë method", async () => {
+    await fc.assert(
       fc.property(fc.integer({min: 0, max: 3_000}), weights, (total, integerWeights) => {
         expect(
           apportionByWeight(
@@ -52,8 +52,8 @@ describe("proportional allocation", () => {
     );
   });
 
-  test("allocates exactly the total, and gives no recipient less when the total grows", () => {
-    fc.assert(
+  test("allocates exactly the total, and gives no recipient less when the total grows", async () => {
+    await fc.assert(
       fc.property(fc.integer({min: 1, max: 2_000_000}), weights, (total, list) => {
         const allocation = apportionByWeight(total, list);
         const nextAllocation = apportionByWeight(total + 1, list);

@@ -1,11 +1,11 @@
 import {dsvFormat} from "d3-dsv";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {MAX_TABLE_CELLS, splitDelimitedRows} from "../../../../src/lib/common/text/delimited.js";
 import {readTextTable} from "../../../../src/lib/common/text/tables.js";
 
 describe("delimited text parsing", () => {
-  test("finds the same cells and row numbers as d3-dsv", () => {
+  test("finds the same cells and row numbers as d3-dsv", async () => {
     const text = fc.string({unit: fc.constantFrom("a", "b", " ", ",", ",", '"', "\n", "\r\n"), size: "medium"});
     const property = fc.property(text, (body) => {
       const csv = `${body}x`; // d3-dsv drops a final line break, even inside an unclosed quote
@@ -17,7 +17,7 @@ describe("delimited text parsing", () => {
         });
       expect(splitDelimitedRows(csv, ",").rows).toMatchObject(expected.filter(({cells}) => cells.length));
     });
-    fc.assert(property, {numRuns: 1_000});
+    await fc.assert(property, {numRuns: 1_000});
   });
 
   test("stores neither empty rows nor trailing empty cells", () => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {
   formatCount,
@@ -41,14 +41,14 @@ describe("CSV formatting", () => {
 const decimals = fc.constantFrom([0, 0], [0, 2], [2, 2], [2, 6]);
 
 describe("number and text formatting", () => {
-  test("formats decimals like Intl.NumberFormat", () => {
+  test("formats decimals like Intl.NumberFormat", async () => {
     const amounts = fc.oneof(
       fc.double(),
       fc.double({min: -10, max: 10}),
       uniform(-10, 10),
       fc.integer({min: -1e8, max: 1e8}).map((tenths) => tenths / 1_000) // These include half cents.
     );
-    fc.assert(
+    await fc.assert(
       fc.property(amounts, decimals, (value, [minDigits, maxDigits]) => {
         fc.pre(!Object.is(value, -0));
         const intl = new Intl.NumberFormat("en-US", {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {
   detectDecimalSeparator,
@@ -127,19 +127,19 @@ describe("number parsing", () => {
     expect(parseLocalizedNumber("1e999")).toHaveProperty("problem");
   });
 
-  test("round-trips any finite JavaScript number", () => {
-    fc.assert(
+  test("round-trips any finite JavaScript number", async () => {
+    await fc.assert(
       fc.property(fc.double({noNaN: true, noDefaultInfinity: true}), (number) => {
         expect(parseValue(String(number), {written: "program"})).toBe(number + 0);
       })
     );
   });
 
-  test("reads numbers formatted for seven locales", () => {
+  test("reads numbers formatted for seven locales", async () => {
     const number = fc
       .tuple(fc.constantFrom(1, -1), realInRange(0, 1e12))
       .map(([sign, size]) => Number((sign * size).toFixed(2)) + 0);
-    fc.assert(
+    await fc.assert(
       fc.property(
         number,
         fc.constantFrom("en-US", "de-DE", "de-CH", "fr-FR", "sv-SE", "es-ES", "ja-JP"),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {scenarioFileSchema} from "../../../../src/data/scenario-schema.js";
 import {
@@ -86,8 +86,8 @@ describe("scenario files", () => {
     expect(({} as Record<string, unknown>).polluted).toBeUndefined();
   });
 
-  test("round-trips any scenario as JSON that matches the schema", () => {
-    fc.assert(
+  test("round-trips any scenario as JSON that matches the schema", async () => {
+    await fc.assert(
       fc.property(scenario, (input) => {
         fc.pre(Math.abs((input.regions ?? []).reduce((sum, {share}) => sum + share, 0) - 1) < 1e-3);
         const text = formatScenarioFile(input);
@@ -119,9 +119,9 @@ describe("saved scenarios", () => {
     expect(names(serializeSavedScenarios(saved))).toEqual(["Q3", "now"]);
   });
 
-  test("parse arbitrary text without throwing", () => {
-    fc.assert(fc.property(fc.string(), (text) => Array.isArray(parseSavedScenarios(text).scenarios)));
-    fc.assert(fc.property(fc.json(), (text) => Array.isArray(parseSavedScenarios(text).scenarios)));
+  test("parse arbitrary text without throwing", async () => {
+    await fc.assert(fc.property(fc.string(), (text) => Array.isArray(parseSavedScenarios(text).scenarios)));
+    await fc.assert(fc.property(fc.json(), (text) => Array.isArray(parseSavedScenarios(text).scenarios)));
   });
 
   test("report malformed data or an unsupported schema version", () => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {
@@ -52,8 +52,8 @@ describe("growth settings", () => {
     });
   });
 
-  test("round-trip through links, scenario files and growth files", () => {
-    fc.assert(
+  test("round-trip through links, scenario files and growth files", async () => {
+    await fc.assert(
       fc.property(scenario, growthInput, (fleet, growth) => {
         const changed = pickNonDefaultFields({...fleet, ...growth}, catalog);
         expect(

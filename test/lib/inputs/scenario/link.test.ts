@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {CURRENT_DEFAULTS_VERSION} from "../../../../src/lib/inputs/scenario/legacy-defaults.js";
 import {
@@ -144,8 +144,8 @@ describe("scenario share links", () => {
     ]);
   });
 
-  test("yield a valid scenario for any query string", () => {
-    fc.assert(
+  test("yield a valid scenario for any query string", async () => {
+    await fc.assert(
       fc.property(fc.string({unit: "binary", maxLength: 200}), (query) => {
         const {clusters, machines} = completeScenario(read(query).input, catalog);
         expect(machines).toBeGreaterThanOrEqual(clusters);
@@ -153,8 +153,8 @@ describe("scenario share links", () => {
     );
   });
 
-  test("round-trip every scenario field", () => {
-    fc.assert(
+  test("round-trip every scenario field", async () => {
+    await fc.assert(
       fc.property(scenario, (input) => {
         fc.pre(Math.abs((input.regions ?? []).reduce((sum, {share}) => sum + share, 0) - 1) < 1e-3);
         const named = {...input, name: "Q3: 50 % more & some"};

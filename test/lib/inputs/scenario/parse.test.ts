@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {scenarioFileSchema} from "../../../../src/data/scenario-schema.js";
 import {onPremCostInputMinimums} from "../../../../src/lib/inputs/catalog/price-books.js";
@@ -22,13 +22,13 @@ import {regions} from "../../../support/scenarios.js";
 import {tries} from "../../../support/tries.js";
 
 describe("price overrides", () => {
-  test("round-trip through their text format", () => {
+  test("round-trip through their text format", async () => {
     expect(parseFieldText(scenarioFields.prices, "")).toEqual({value: {}});
     expect(parseFieldText(scenarioFields.prices, "aws/us-east-1/m6i.4xlarge/on-demand:0.7, onprem/pue:1.4")).toEqual({
       value: {"aws/us-east-1/m6i.4xlarge/on-demand": 0.7, "onprem/pue": 1.4}
     });
     const key = fc.string({minLength: 1, maxLength: 20, unit: fc.constantFrom(..."abc/-.9".split(""))});
-    fc.assert(
+    await fc.assert(
       fc.property(fc.dictionary(key, realInRange(0, 1e9)), (amounts) => {
         expect(parseFieldText(scenarioFields.prices, formatNameNumberPairs(amounts))).toEqual({value: amounts});
       })
@@ -115,7 +115,7 @@ describe("field value parsing", () => {
     expect(validateFieldValue(scenarioFields.layout, 7)).not.toHaveProperty("nearest");
   });
 
-  test("agrees with the Zod schema for any value", () => {
+  test("agrees with the Zod schema for any value", async () => {
     const values = fc.oneof(
       fc.anything(),
       fc.double(),
@@ -124,7 +124,7 @@ describe("field value parsing", () => {
       fc.string(),
       fc.constantFrom("auto", "none", "regional", "guide")
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...fieldKeys), values, (key, value) => {
         fc.pre(value !== undefined && key !== "providerVersion"); // Valid versions depend on the provider.
         // A file can abbreviate its regions as a count or as names, which are expanded before a field is validated.
@@ -240,8 +240,8 @@ describe("region list parsing", () => {
         );
   });
 
-  test("round-trips any region list", () => {
-    fc.assert(
+  test("round-trips any region list", async () => {
+    await fc.assert(
       fc.property(regions, (list) => {
         const total = list.reduce((sum, {share}) => sum + share, 0);
         fc.pre(Math.abs(total - 1) < 1e-3);

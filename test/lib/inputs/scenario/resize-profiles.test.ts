@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {isResizedFrom, resizeProfiles} from "../../../../src/lib/inputs/scenario/fleet/resize-profiles.js";
 import {mergeSettings} from "../../../../src/lib/inputs/scenario/machine-ratio.js";
@@ -35,10 +35,10 @@ describe("resizeProfiles", () => {
     expect(resizeProfiles([profile("large", 10, 97)], {clusters: 50_000})).toEqual([profile("large", 50_000, 37)]);
   });
 
-  test("gives profiles from which the mix and its size are recognized", () => {
+  test("gives profiles from which the mix and its size are recognized", async () => {
     const row = fc.tuple(fc.integer({min: 1, max: 500}), fc.integer({min: 0, max: 200}));
     const rows = fc.array(row, {minLength: 1, maxLength: 10});
-    fc.assert(
+    await fc.assert(
       fc.property(rows, fc.integer({min: 1, max: 5_000}), fc.integer({min: 1, max: 80}), (sizes, clusters, each) => {
         const mix = sizes.map(([count, workers], index) => profile(`p${index}`, count, workers));
         const resized = resizeProfiles(mix, {clusters, machines: each * clusters});

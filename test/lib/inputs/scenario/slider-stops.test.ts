@@ -1,5 +1,5 @@
 import {pairs} from "d3-array";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {
   createSliderTrack,
@@ -36,8 +36,8 @@ describe("createSliderTrack", () => {
     expect(ticks).toEqual([10_000, 20_000, 50_000]);
   });
 
-  test("always has ascending whole stops that include the anchor and every label", () => {
-    fc.assert(
+  test("always has ascending whole stops that include the anchor and every label", async () => {
+    await fc.assert(
       fc.property(fc.integer({min: 1, max: MAX_CLUSTERS}), (anchor) => {
         const {stops, ticks} = createSliderTrack(anchor, MAX_CLUSTERS);
         expect(stops).toEqual(expect.arrayContaining([anchor, ...ticks]));

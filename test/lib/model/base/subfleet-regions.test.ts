@@ -1,7 +1,7 @@
 // Checks that splitting a fleet by environment or customer keeps the counts that the user entered.
 
 import {sum} from "d3-array";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
@@ -25,7 +25,7 @@ describe("a split fleet", () => {
     expect(management.regions.map(({workloadClusters}) => workloadClusters)).toEqual([105, 25, 55]);
   });
 
-  test("keeps the clusters and machines of every region and environment", () => {
+  test("keeps the clusters and machines of every region and environment", async () => {
     const counts = (min: number, max: number) =>
       fc.record({us: fc.integer({min, max}), eu: fc.integer({min, max}), ap: fc.integer({min, max})});
     const property = fc.property(counts(6, 150), counts(1_000, 3_000), (clusters, machines) => {
@@ -46,6 +46,6 @@ describe("a split fleet", () => {
       expect(management.regions.map((region) => region.machines)).toEqual([machines.us, machines.eu, machines.ap]);
       expect(management.environments?.map(({workloadClusters}) => workloadClusters)).toEqual([total - 12, 7, 5]);
     });
-    fc.assert(property, {numRuns: 40});
+    await fc.assert(property, {numRuns: 40});
   });
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {beforeAll, describe, expect, test} from "vitest";
 import {explain} from "../../../../src/lib/analyses/explain/explain.js";
 import {lowPlanHighKeys} from "../../../../src/lib/common/engine/estimates.js";
@@ -55,8 +55,8 @@ function findUnorderedRanges(cost: PlanCostBreakdown): string[] {
 }
 
 describe("plan() cost", () => {
-  test("has line items that add up to every subtotal and total, for any scenario", () => {
-    fc.assert(
+  test("has line items that add up to every subtotal and total, for any scenario", async () => {
+    await fc.assert(
       fc.property(scenario, (input) => {
         const {cost} = planWithCost(input);
         for (const bound of lowPlanHighKeys) {
@@ -110,8 +110,8 @@ describe("plan() cost", () => {
       }
   });
 
-  test("never increases with a longer commitment", () => {
-    fc.assert(
+  test("never increases with a longer commitment", async () => {
+    await fc.assert(
       fc.property(scenario, fc.constantFrom("aws" as const, "gcp" as const, "azure" as const), (input, priceBook) => {
         const planned = plan({...input, prices: {}, priceBook}, catalog);
         const month = (commitment: "on-demand" | "1yr" | "3yr") => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {readDataFile} from "../../../../src/data/read-data.js";
 import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
@@ -24,8 +24,8 @@ function priceScenario(input: ScenarioInput, book = onprem) {
 }
 
 describe("server cost", () => {
-  test("has finite low <= planned <= high estimates and server counts that add up, for any scenario", () => {
-    fc.assert(
+  test("has finite low <= planned <= high estimates and server counts that add up, for any scenario", async () => {
+    await fc.assert(
       fc.property(scenario, (input) => {
         const {lines, hosts} = priceScenario({...input, priceBook: "onprem"});
         for (const {month, quantity} of lines) {

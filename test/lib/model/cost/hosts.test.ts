@@ -1,5 +1,5 @@
 import {sum} from "d3-array";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {readDataFile} from "../../../../src/data/read-data.js";
 import {buildLowPlanHigh} from "../../../../src/lib/common/engine/estimates.js";
@@ -118,8 +118,8 @@ const machines = fc
   );
 
 describe("host packing", () => {
-  test("places every VM without exceeding any host's cores or memory", () => {
-    fc.assert(
+  test("places every VM without exceeding any host's cores or memory", async () => {
+    await fc.assert(
       fc.property(machines, (vms) => {
         const {hosts} = packVmsCached(vms, host);
         const bins = packFrom(hosts, host, vms)?.bins ?? [];
@@ -137,8 +137,8 @@ describe("host packing", () => {
     );
   });
 
-  test("never puts two VMs of an anti-affinity group on the same host", () => {
-    fc.assert(
+  test("never puts two VMs of an anti-affinity group on the same host", async () => {
+    await fc.assert(
       fc.property(machines, (vms) => {
         for (const {machines} of packFrom(packVmsCached(vms, host).hosts, host, vms)?.bins ?? expect.unreachable()) {
           const groups = machines.flatMap(({vm, perHost}) => (vm.group === null ? [] : Array(perHost).fill(vm.group)));
@@ -154,7 +154,7 @@ describe("host packing", () => {
     expect({hosts, gaps}).toEqual({hosts: 2_500_000, gaps: 0});
   });
 
-  test("returns a host count or names the unplaceable VMs, even for extreme inputs", () => {
+  test("returns a host count or names the unplaceable VMs, even for extreme inputs", async () => {
     const extremeNumbers = fc.constantFrom(0, 1e-12, 0.5, 7, 61, 1e9, 1e300, Number.POSITIVE_INFINITY, Number.NaN);
     const vms = fc.array(
       fc.record({
@@ -171,7 +171,7 @@ describe("host packing", () => {
         return String(error);
       }
     };
-    fc.assert(
+    await fc.assert(
       fc.property(vms, extremeNumbers, (given, cores) => {
         expect(outcome(given, cores)).toMatch(
           /^(\d\S*|Infinity) hosts$|cannot place these VMs on any number of hosts: /
@@ -189,8 +189,8 @@ describe("host packing", () => {
       );
   });
 
-  test("uses at least the theoretical minimum of hosts and at most about twice that", () => {
-    fc.assert(
+  test("uses at least the theoretical minimum of hosts and at most about twice that", async () => {
+    await fc.assert(
       fc.property(machines, (vms) => {
         const {hosts, needs, gaps, reason} = packVmsCached(vms, host);
         const all = (key: "cores" | "memoryGiB" | "diskGB" | "iops") => sum(vms, (vm) => vm.count * vm[key]);
@@ -334,8 +334,8 @@ describe("largest remainder rounding", () => {
     expect(splitByLargestRemainder(0, [1, 2])).toEqual([0, 0]);
   });
 
-  test("preserves the total and keeps each item within one cent of its exact value", () => {
-    fc.assert(
+  test("preserves the total and keeps each item within one cent of its exact value", async () => {
+    await fc.assert(
       fc.property(
         fc.nat(1e9),
         fc.array(fc.double({min: 0.001, max: 1e6, noNaN: true}), {minLength: 1, maxLength: 40}),

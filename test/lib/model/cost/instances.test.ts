@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import type {PriceBook} from "../../../../src/lib/inputs/catalog/price-books.js";
 import type {InstanceTypeRow, VolumeTypeRow} from "../../../../src/lib/inputs/catalog/price-schemas.js";
@@ -279,8 +279,8 @@ function findLowestCost(
 }
 
 describe("cloud instance selection for any requirement", () => {
-  test("matches the cheapest option found by brute force", () => {
-    fc.assert(
+  test("matches the cheapest option found by brute force", async () => {
+    await fc.assert(
       fc.property(needs, places, terms, (need, [book, region], options) => {
         const found =
           findCheapestInstance(need, market(book, region, options)).chosen?.usdPerMonth ?? Number.POSITIVE_INFINITY;
@@ -303,10 +303,10 @@ describe("cloud instance selection for any requirement", () => {
     (need) => ({...need, critical: true})
   );
 
-  test("never costs less for a larger requirement or a shorter commitment", () => {
+  test("never costs less for a larger requirement or a shorter commitment", async () => {
     const month = (need: InstanceRequirements, offers: CloudRegionOfferings) =>
       findCheapestInstance(need, offers).chosen?.usdPerMonth ?? Number.POSITIVE_INFINITY;
-    fc.assert(
+    await fc.assert(
       fc.property(needs, enlargements, places, terms, (need, larger, [book, region], options) => {
         const offers = market(book, region, options);
         expect(month(larger(need), offers)).toBeGreaterThanOrEqual(month(need, offers));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {priceBookIds} from "../../../../src/lib/inputs/catalog/price-books.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
@@ -14,10 +14,10 @@ describe("cost as the fleet grows", () => {
   // An additional management cluster makes each one smaller, which may let all of them use a smaller instance type. On
   // AWS, 905 clusters of 20 machines cost 10% more than 1,200. The property therefore holds only for an equal number
   // of management clusters.
-  test("never falls unless the management cluster count changes or less hardware is required", () => {
+  test("never falls unless the management cluster count changes or less hardware is required", async () => {
     let pairs = 0;
     let costIncreases = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         clusters,
         share,

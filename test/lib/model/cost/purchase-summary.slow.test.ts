@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {beforeAll, describe, expect, test} from "vitest";
 import {lowPlanHighKeys} from "../../../../src/lib/common/engine/estimates.js";
 import {type PriceBookId, priceBookIds} from "../../../../src/lib/inputs/catalog/price-books.js";
@@ -25,9 +25,9 @@ function planPurchases(input: ScenarioInput): Plan & {provisioned: ProvisionedHa
 }
 
 describe("purchase summary", () => {
-  test("buys at least the resources that each BOM line requires, for any scenario", () => {
+  test("buys at least the resources that each BOM line requires, for any scenario", async () => {
     let lines = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(scenario, (input) => {
         const planned = planPurchases(input);
         for (const {lineId, count, vcpu, memoryGiB, disk} of planned.provisioned.lines) {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {explain} from "../../../../src/lib/analyses/explain/explain.js";
 import {toPlanV2} from "../../../../src/lib/analyses/explain/plan-v2.js";
@@ -96,8 +96,8 @@ describe("explain()", () => {
     return (readCell(leaf, catalog) ?? 0) === value && [source, section, kind].every(Boolean);
   }
 
-  test("returns a formula that evaluates to the plan's value, for any scenario", () => {
-    fc.assert(
+  test("returns a formula that evaluates to the plan's value, for any scenario", async () => {
+    await fc.assert(
       fc.property(scenario, fc.nat(), (input, index) => {
         const planned = plan(input, catalog);
         const numbers = listNumbers(toPlanV2(planned, catalog));

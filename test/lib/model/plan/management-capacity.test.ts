@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {toPlanV2} from "../../../../src/lib/analyses/explain/plan-v2.js";
 import {scenarioFields} from "../../../../src/lib/inputs/scenario/fields.js";
@@ -11,7 +11,7 @@ import {tries} from "../../../support/tries.js";
 describe("management cluster capacity", () => {
   test("is a valid cluster count even with extreme inputs", async () => {
     const anyFleet = extremeScenario(await priceBook("onprem"));
-    fc.assert(
+    await fc.assert(
       fc.property(anyFleet, (input) => {
         const {clusters, next} = toPlanV2(plan(input, catalog), catalog).room;
         expect(Number.isInteger(clusters) && clusters >= 0 && clusters <= scenarioFields.clusters.max).toBe(true);

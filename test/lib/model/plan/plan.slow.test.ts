@@ -1,5 +1,5 @@
 import {isDeepStrictEqual} from "node:util";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {type LowPlanHigh, lowPlanHighKeys} from "../../../../src/lib/common/engine/estimates.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
@@ -14,8 +14,8 @@ import {tries} from "../../../support/tries.js";
 const buildPlan = (input: ScenarioInput) => plan(input, catalog);
 
 describe("plan() for any scenario", () => {
-  test("has low <= planned <= high estimates, exact totals and odd etcd member counts", () => {
-    fc.assert(
+  test("has low <= planned <= high estimates, exact totals and odd etcd member counts", async () => {
+    await fc.assert(
       fc.property(scenario, (input) => {
         const planned = buildPlan(input);
         const {management, bill, totals, scenario: used} = planned;
@@ -195,9 +195,9 @@ function expectNoLessHardware({classes: _, ...input}: ScenarioInput, clusters: n
 }
 
 describe("plan() as the fleet grows", () => {
-  test("never needs much less vCPU, memory or storage for more clusters or machines", () => {
+  test("never needs much less vCPU, memory or storage for more clusters or machines", async () => {
     comparedPlans = 0;
-    fc.assert(fc.property(scenario, logUniform(3_000), logUniform(60_000), expectNoLessHardware), {
+    await fc.assert(fc.property(scenario, logUniform(3_000), logUniform(60_000), expectNoLessHardware), {
       numRuns: tries(300),
       examples: [
         [prometheusOnSeveral, 1, 1],

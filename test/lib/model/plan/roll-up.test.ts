@@ -1,5 +1,5 @@
 import * as aq from "arquero";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {explain} from "../../../../src/lib/analyses/explain/explain.js";
 import {bomLineRoleIds, getBomRoleDisplayName} from "../../../../src/lib/inputs/catalog/vocabulary.js";
@@ -17,8 +17,8 @@ const total = (rows: readonly BomSubtotal[], getValue: (row: BomSubtotal) => num
   rows.reduce((sum, row) => sum + getValue(row), 0);
 
 describe("a grouped BOM", () => {
-  test("adds up to the plan totals in every grouping, for any scenario", () => {
-    fc.assert(
+  test("adds up to the plan totals in every grouping, for any scenario", async () => {
+    await fc.assert(
       fc.property(scenario, (input) => {
         const planned = plan(input, catalog);
         const {totals} = planned;

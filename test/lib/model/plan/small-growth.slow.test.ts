@@ -1,5 +1,5 @@
 import {pairs, range, sum} from "d3-array";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {type PriceBookId, priceBookIds} from "../../../../src/lib/inputs/catalog/price-books.js";
 import type {Catalog} from "../../../../src/lib/inputs/catalog/tables.js";
@@ -91,9 +91,9 @@ function growsSlowly({density, ...input}: Fleet, priceBook: PriceBookId): boolea
 const evenly = (names: readonly string[]) => names.map((name) => ({name, share: 1 / names.length}));
 
 describe("plan() when the fleet grows slightly", () => {
-  test("raises cost and vCPU by at most about 5% plus a node or two for 1% more clusters", () => {
+  test("raises cost and vCPU by at most about 5% plus a node or two for 1% more clusters", async () => {
     let compared = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fleets, ({regions, priceBook, ...fleet}) => {
         if (growsSlowly({...fleet, regions: evenly(regions)}, priceBook)) compared++;
       }),

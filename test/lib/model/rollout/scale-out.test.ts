@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
@@ -51,8 +51,8 @@ describe("the scale-out batch schedule", () => {
     expect(quick.hours).toBeCloseTo(((quick.phases[0]?.controllerMinutes ?? 0) + 50) / 60, 9);
   });
 
-  test("covers the whole fleet with phases that add up to the total time", () => {
-    fc.assert(
+  test("covers the whole fleet with phases that add up to the total time", async () => {
+    await fc.assert(
       fc.property(scenario, (input) => {
         const {
           clusters,
@@ -87,10 +87,10 @@ describe("scale-out curve fitting", () => {
     expect(b).toBeCloseTo(0.0002, 12);
   });
 
-  test("has a smaller squared error than any nearby curve", () => {
+  test("has a smaller squared error than any nearby curve", async () => {
     const points = fc.array(fc.integer({min: 1, max: 1_000}), {minLength: 3, maxLength: 10});
     const offset = fc.tuple(fc.constantFrom(1, -1), realInRange(0, 1)).map(([sign, size]) => sign * size);
-    fc.assert(
+    await fc.assert(
       fc.property(points, offset, offset, (minutes, u, v) => {
         const series = minutes.map((t, index): [number, number] => [(index + 1) * 100, t]);
         const best = fitQuadraticThroughOrigin(series);

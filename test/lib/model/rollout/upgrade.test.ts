@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {lowLikelyHighKeys} from "../../../../src/lib/common/engine/estimates.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
@@ -54,8 +54,8 @@ describe("a fleet upgrade", () => {
     expect(clustersAtOnce.likely).toBe(2 + 1);
   });
 
-  test("has low <= likely <= high estimates and completes within its reported minimum duration, for any scenario", () => {
-    fc.assert(
+  test("has low <= likely <= high estimates and completes within its reported minimum duration, for any scenario", async () => {
+    await fc.assert(
       fc.property(scenario, (input) => {
         const planned = plan(input, catalog);
         const {upgrade: estimate, fleet, provisioning} = estimateCreationAndUpgradeTimes(planned, catalog);

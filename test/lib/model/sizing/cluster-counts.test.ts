@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {parseClusterProfiles} from "../../../../src/lib/inputs/scenario/parse.js";
 import {completeScenario, findConflictBetweenScenarioFields} from "../../../../src/lib/inputs/scenario/scenario.js";
@@ -23,8 +23,8 @@ describe("scaling a scenario to a cluster count", () => {
     expect(at(1)).toEqual([1, 1, 1]);
   });
 
-  test("yields a valid scenario whose machine count never falls as clusters are added", () => {
-    fc.assert(
+  test("yields a valid scenario whose machine count never falls as clusters are added", async () => {
+    await fc.assert(
       fc.property(classes, fc.integer({min: 1, max: 49_999}), (list, clusters) => {
         const start = complete({classes: list});
         const fewer = scaleScenarioToClusterCount(start, clusters);

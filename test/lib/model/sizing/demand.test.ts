@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {
   fleetAggregatedLoadMetricKeys,
@@ -34,8 +34,8 @@ describe("the management cluster load model", () => {
     expect([demand.controlPlaneMachines, demand.workers, demand.machineDeployments]).toEqual([1_500, 8_500, 500]);
   });
 
-  test("has non-negative low <= likely <= high estimates that sum to the fleet totals", () => {
-    fc.assert(
+  test("has non-negative low <= likely <= high estimates that sum to the fleet totals", async () => {
+    await fc.assert(
       fc.property(scenario, (input) => {
         const {fleet: all, managementClusters} = planDemand(input);
         for (const part of managementClusters) {
@@ -60,8 +60,8 @@ describe("the management cluster load model", () => {
     );
   });
 
-  test("never decreases with more clusters or machines", () => {
-    fc.assert(
+  test("never decreases with more clusters or machines", async () => {
+    await fc.assert(
       fc.property(
         fleet,
         fc.integer({min: 0, max: 2_000}),

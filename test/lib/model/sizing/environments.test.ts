@@ -1,5 +1,5 @@
 import {sum} from "d3-array";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {analyzeZoneClusterAndRegionOutages} from "../../../../src/lib/analyses/failure/failure.js";
 import {findWorstFailure} from "../../../../src/lib/analyses/failure/messages.js";
@@ -131,7 +131,7 @@ describe("planning with environments", () => {
     expect(outcome("environments=a:70%,b:30%&outageMinutes=0")).toMatch(/^taken-over/);
   });
 
-  test("assigns every cluster to exactly one management cluster in its environment", () => {
+  test("assigns every cluster to exactly one management cluster in its environment", async () => {
     const expectConsistentTotals = (input: ScenarioInput) => {
       const {scenario, management, demand} = plan(input, catalog);
       const all = demand.managementClusters;
@@ -144,6 +144,6 @@ describe("planning with environments", () => {
       for (const {ids, workloadClusters} of management.environments ?? [])
         expect(sum(all, (item) => (ids.includes(item.id) ? item.clusters : 0))).toBe(workloadClusters);
     };
-    fc.assert(fc.property(decidedScenario, expectConsistentTotals), {numRuns: tries(200)});
+    await fc.assert(fc.property(decidedScenario, expectConsistentTotals), {numRuns: tries(200)});
   });
 });

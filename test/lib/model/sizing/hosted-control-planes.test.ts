@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {listPrerequisites} from "../../../../src/lib/analyses/bom/prerequisites.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
@@ -50,9 +50,9 @@ describe("hosted control plane sizing", () => {
     expect(line?.nodes.plan).toBe(nodesFor(requests(6, 14), requests(22, 47)));
   });
 
-  test("never has less memory for a larger fleet, and its high estimate has memory for every control plane", () => {
+  test("never has less memory for a larger fleet, and its high estimate has memory for every control plane", async () => {
     const size = fc.record({clusters: fc.integer({min: 1, max: 400}), each: fc.integer({min: 1, max: 300})});
-    fc.assert(
+    await fc.assert(
       fc.property(
         size,
         fc.integer({min: 0, max: 60}),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {capacityLimitSeverities} from "../../../../src/lib/inputs/catalog/vocabulary.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
@@ -85,9 +85,9 @@ describe("the capacity limit check", () => {
     expect(planned.limits.every(({utilisation}) => utilisation <= 0.8)).toBe(true);
   });
 
-  test("adds management clusters until each has the configured headroom", () => {
+  test("adds management clusters until each has the configured headroom", async () => {
     let raised = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(scenario, (input) => {
         const automatic: ScenarioInput = {...input, managementClusters: "auto"};
         const {scenario: used, limits, management} = buildPlan(automatic);
@@ -109,8 +109,8 @@ describe("the capacity limit check", () => {
     expect(raised).toBeGreaterThan(0);
   });
 
-  test("sorts limits by utilization and derives each limit's status from its utilization", () => {
-    fc.assert(
+  test("sorts limits by utilization and derives each limit's status from its utilization", async () => {
+    await fc.assert(
       fc.property(scenario, (input) => {
         const planned = buildPlan(input);
         const {limits, binding, scenario} = planned;

@@ -1,5 +1,5 @@
 import {sum} from "d3-array";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {explain} from "../../../../src/lib/analyses/explain/explain.js";
 import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
@@ -160,8 +160,8 @@ describe("the provider quota check", () => {
     expect(planQuotas({provider: "nutanix", clusters: 300})).toEqual([]);
   });
 
-  test("reports the exact cluster count at which each quota is first exceeded", () => {
-    fc.assert(
+  test("reports the exact cluster count at which each quota is first exceeded", async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom("aws", "azure", "gcp", "openstack"),
         fc.integer({min: 2, max: 2_000}),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
@@ -10,10 +10,10 @@ import {tries} from "../../../support/tries.js";
 const SEED = 20_261_221;
 
 describe("fleet sizing", () => {
-  test("reports both the NKP scaling guide's totals and the calculated totals with any sizing method", () => {
+  test("reports both the NKP scaling guide's totals and the calculated totals with any sizing method", async () => {
     const inputs = [
       ...scenarioPresets.map(({input}) => input),
-      ...fc.sample(scenario, {numRuns: tries(60), seed: SEED})
+      ...(await fc.sample(scenario, {numRuns: tries(60), seed: SEED}))
     ];
     let differingPlans = 0;
     for (const input of inputs) {
