@@ -40,10 +40,10 @@ describe("the name of an option", () => {
     expect(listNames(plans)).toEqual(["Centralized", "Regional with failover", "Regional", "Regional (150 clusters)"]);
   });
 
-  test("has its place if the options are in several, and its commitment if two share a cloud", () => {
+  test("has its place if that is not the first option's, and its commitment if two share a cloud", () => {
     const inCloud = {...regional, priceBook: "aws"} as const;
     expect(listNames([regional, inCloud, {...inCloud, commitment: "3yr"}])).toEqual([
-      "Regional on existing hosts",
+      "Regional",
       "Regional on AWS",
       "Regional on AWS (3-year commitment)"
     ]);
