@@ -53,7 +53,7 @@ export function createCostOrQuotaOverrideInput(
     report();
     if (box.value.trim() === "") return applyAmount(undefined);
     const {min, max, percent} = getAllowedRangeForMapKey(scenarioFields[key], id);
-    const parsed = parseLocalizedNumber(box.value, toRange({min, max, percent}));
+    const parsed = parseLocalizedNumber(box.value, {...toRange({min, max, percent}), written: "box"});
     if ("problem" in parsed) return report(`${label} ${parsed.problem}.`);
     const question = getConfirmation?.(parsed.value);
     if (!question) return applyAmount(parsed.value);

@@ -59,6 +59,7 @@ export function createOverrideEditor(target: OverridableScenarioEntry, store: Sc
         max,
         integer,
         unit,
+        written: "box",
         requirement: describeOverrideBounds(toRange(target))
       });
       input.ariaInvalid = String("problem" in parsed);

@@ -1,6 +1,7 @@
 import type {FieldDefinition} from "../lib/inputs/scenario/field-kinds.js";
 import {describeAllowedValues, parseFieldText} from "../lib/inputs/scenario/parse.js";
 import {el} from "./dom.js";
+import {findScenarioStore} from "./page-scenario.js";
 
 /** The debounce delay: typed text is applied after this many milliseconds without a keystroke. */
 export const TYPING_PAUSE_MS = 500;
@@ -20,7 +21,7 @@ export interface ValidatedTextBox {
 
 /**
  * Creates a text box for a field. Its text is applied when the user pauses or leaves the box, and an empty box
- * means the default. Invalid text stays in the box with an error, while the plan keeps the previous value.
+ * means the default. Invalid text stays in the box with an error, and the plan returns to its value from before the edit.
  *
  * @param apply returns why the value was rejected, or ""
  */
@@ -40,6 +41,7 @@ export function createValidatedTextBox(
   let timer: NodeJS.Timeout | undefined;
   let isTyping = false;
   let current = "";
+  let endPreview: ((isAccepted: boolean) => void) | undefined;
 
   function showError(text: string, isInvalid = Boolean(text)): void {
     message.textContent = text;
@@ -54,6 +56,12 @@ export function createValidatedTextBox(
   }
 
   function applyFinal(): void {
+    applyText();
+    endPreview?.(control.ariaInvalid !== "true");
+    endPreview = undefined;
+  }
+
+  function applyText(): void {
     clearTimeout(timer);
     isTyping = false;
     showError("");
@@ -71,6 +79,7 @@ export function createValidatedTextBox(
 
   control.addEventListener("input", () => {
     isTyping = true;
+    endPreview ??= findScenarioStore()?.beginTyping();
     clearTimeout(timer);
     timer = setTimeout(applyWhileTyping, TYPING_PAUSE_MS);
   });

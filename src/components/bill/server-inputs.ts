@@ -132,7 +132,6 @@ export function renderServerPriceInput(
     inputmode: "decimal",
     autocomplete: "off",
     class: usd !== undefined && "chosen",
-    // A thousands separator would be rejected as ambiguous when the user edits the price.
     value: usd === undefined ? "" : String(Number((usd * currency.rate).toFixed(2))),
     placeholder: String(Math.round(purchase.unitPrice * currency.rate)),
     "aria-label": `Price per server in ${purchase.region} (${currency.code})`
@@ -143,7 +142,8 @@ export function renderServerPriceInput(
       ? parseLocalizedNumber(input.value, {
           min: 0,
           max: Math.floor(MAX_SERVER_USD * currency.rate),
-          unit: currency.code
+          unit: currency.code,
+          written: "box"
         })
       : undefined;
     if (parsed && "problem" in parsed) return report(input, message, `The price ${parsed.problem}.`);

@@ -6,7 +6,12 @@ import {toRegionRows} from "../../lib/analyses/regions/rows.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
 import {formatCount, formatNumber} from "../../lib/common/text/format.js";
 import {FormError, type FormOption} from "../../lib/inputs/scenario/forms/form.js";
-import {addRegion, countRegionClusters, removeRegion} from "../../lib/inputs/scenario/forms/region-edits.js";
+import {
+  addRegion,
+  countRegionClusters,
+  keepClustersOf,
+  removeRegion
+} from "../../lib/inputs/scenario/forms/region-edits.js";
 import {listCloudRegions} from "../../lib/inputs/scenario/forms/region-forms.js";
 import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
 import {planBom} from "../../lib/model/plan/bom-plan.js";
@@ -73,7 +78,8 @@ export function createRegionTable(store: ScenarioStore): RegionTable {
   };
 
   function remove(name: string): void {
-    const {clusters, machines} = completeScenario(store.value, store.catalog);
+    const before = completeScenario(store.value, store.catalog);
+    const {clusters} = before;
     if (!edit((scenario) => removeRegion(name, scenario))) return;
 
     const left = completeScenario(store.value, store.catalog).clusters;
@@ -88,7 +94,7 @@ export function createRegionTable(store: ScenarioStore): RegionTable {
       true,
       {
         label: `Keep ${total}`,
-        accept: () => store.set({clusters, machines}, `The remaining regions now have all ${total}.`)
+        accept: () => store.set(keepClustersOf(name, before), `The remaining regions now have all ${total}.`)
       }
     );
   }

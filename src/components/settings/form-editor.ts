@@ -10,6 +10,7 @@ import {
 } from "../../lib/inputs/scenario/forms/form.js";
 import {createButton, el} from "../dom.js";
 import type {ScenarioChangeHandler, ScenarioFieldControl} from "../inputs.js";
+import {findScenarioStore} from "../page-scenario.js";
 import {createErrorMessageElement, TYPING_PAUSE_MS} from "../text-box.js";
 import {createSettingsFormInput, type SettingsFormInput} from "./form-cell.js";
 
@@ -64,6 +65,7 @@ export function createMultiValueSettingEditor(
     const column = () => form.columns(context, rows, row)[index] ?? {name: "", label: ""};
     const cell = createSettingsFormInput(column());
     let isEdited = false;
+    let endPreview: ((isAccepted: boolean) => void) | undefined;
 
     const record = () => {
       isEdited = true;
@@ -74,11 +76,18 @@ export function createMultiValueSettingEditor(
       record();
       isEdited = false;
       const edited = {row, column: column().name};
-      rows = form.afterEdit?.(rows, row) ?? rows;
+      rows = form.afterEdit?.(rows, row, edited.column, context) ?? rows;
       render();
-      showError(applyRows(), edited);
+      const error = applyRows();
+      showError(error, edited);
+      // The refused text stays in its cell while the plan returns to its earlier value.
+      isApplying = true;
+      endPreview?.(!error);
+      isApplying = false;
+      endPreview = undefined;
     };
     cell.element.addEventListener("input", () => {
+      endPreview ??= findScenarioStore()?.beginTyping();
       record();
       clearTimeout(timer);
       // An error waits until the user leaves the cell, because more text may follow.

@@ -267,6 +267,29 @@ export class ScenarioStore {
     this.#openEdit = undefined;
   }
 
+  /**
+   * Makes the values that a box applies while the user types a preview. The returned function ends it: it keeps them
+   * as one undo step, or restores the workbook if the final text was refused.
+   */
+  beginTyping(): (isAccepted: boolean) => void {
+    this.settle();
+    const last = this.#past.at(-1);
+    const future = [...this.#future];
+
+    return (isAccepted) => {
+      this.settle();
+      const start = last ? this.#past.lastIndexOf(last) + 1 : 0;
+      if (start === this.#past.length || (last && !start)) return;
+
+      this.#past.length = start + 1;
+      if (!isAccepted || !this.#isStep(this.#past[start] as UndoStep, this.#state)) {
+        this.undo();
+        this.#future = future;
+      }
+      this.#emit("commit");
+    };
+  }
+
   /** Returns the scenario that the changes would produce, or `undefined` if they are invalid. */
   preview(changes: ScenarioChanges): ScenarioInput | undefined {
     const {input, problem} = this.#check(this.#merge(changes));

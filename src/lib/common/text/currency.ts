@@ -52,6 +52,6 @@ export function convertDollarAmountsInText(text: string, currency: Currency): st
   });
 }
 
-function getCurrencyPrefix({code}: Currency): string {
+export function getCurrencyPrefix({code}: Pick<Currency, "code">): string {
   return Object.hasOwn(symbols, code) ? (symbols[code] as string) : `${code}\u00a0`;
 }

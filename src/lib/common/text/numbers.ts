@@ -1,6 +1,7 @@
 // Parses numbers in the formats that people and programs write, and rejects ambiguous ones instead of guessing.
 
 import {extent} from "d3-array";
+import {getCurrencyPrefix} from "./currency.js";
 import {normalizePastedText, quoteForMessage} from "./parse.js";
 
 type DecimalMark = "." | ",";
@@ -14,9 +15,9 @@ export interface NumberParseOptions {
   readonly decimal?: DecimalMark | undefined;
   /**
    * Whether a person typed the number or a program wrote it. From a program, 43.125 is a decimal. From a person, it
-   * could also mean 43,125.
+   * could also mean 43,125. In a box of the site, which prints US English, 43,125 is never a decimal.
    */
-  readonly written?: "typed" | "program";
+  readonly written?: "typed" | "program" | "box";
   /** The unit that may accompany the number, such as GiB. For USD, a dollar sign is also accepted. */
   readonly unit?: string;
   /** Whether the number is a fraction that may be written as a percentage, so that "10%" means 0.1. */
@@ -149,6 +150,7 @@ function normalizeDigits(digits: string, {integer, decimal, written: origin}: Nu
   if (!asDecimal.length) return asGrouped;
 
   if (decimal) return decimal === groupSeparator ? asDecimal : asGrouped;
+  if (origin === "box" && groupSeparator === ",") return asGrouped;
   if (origin === "program" && String(Number(digits)) === digits) return asDecimal;
   // Nobody types 1,000 to mean 1.
   const isRound = digits.endsWith("000") && (groupSeparator === "," || origin !== "program");
@@ -173,7 +175,8 @@ const unitAliases: Readonly<Record<string, readonly string[]>> = {
 /** Returns whether a word spells the expected unit, ignoring case. "USD" also matches a rate such as "USD/month". */
 function isUnit(word: string, {unit = ""}: NumberParseOptions): boolean {
   const [first = ""] = unit.split("/");
-  const accepted = [unit, first, first.replace(/s$/, ""), ...(unitAliases[first] ?? [])];
+  const symbol = /^[A-Z]{3}$/.test(first) ? getCurrencyPrefix({code: first}).trim() : "";
+  const accepted = [unit, first, symbol, first.replace(/s$/, ""), ...(unitAliases[first] ?? [])];
   return accepted.some((spelling) => spelling !== "" && spelling.toLowerCase() === word.trim().toLowerCase());
 }
 

@@ -47,7 +47,7 @@ const FACTOR = /^[x×*]\s*(\d+(?:[.,]\d+)?)$|^(\d+(?:[.,]\d+)?)\s*[x×]$/i;
 /** Reads a number, or a change of the current one such as "+20", "+50%" or "x2". */
 export function readNumber(text: string, current: number | string, options: NumberParseOptions): number {
   const changed = applyChange(text, Number(current), options);
-  if (changed === undefined) return unwrapParseResult(parseLocalizedNumber(text, {...options, written: "typed"}));
+  if (changed === undefined) return unwrapParseResult(parseLocalizedNumber(text, {...options, written: "box"}));
 
   const rounded = (options.integer ? Math.round : roundMean)(changed);
   return unwrapParseResult(parseLocalizedNumber(String(rounded), {...options, written: "program"}));
@@ -65,7 +65,7 @@ function applyChange(text: string, current: number, options: NumberParseOptions)
 
   const [, amount] = DIFFERENCE.exec(text) ?? [];
   if (!amount) return undefined;
-  return current + direction * unwrapParseResult(parseLocalizedNumber(amount, {...options, min: 0, written: "typed"}));
+  return current + direction * unwrapParseResult(parseLocalizedNumber(amount, {...options, min: 0, written: "box"}));
 }
 
 function checkName(text: string, separators: string): string {

@@ -68,7 +68,12 @@ export interface SettingFormDefinition {
   ) => readonly FormColumn[];
   readonly toRows: (context: ScenarioFormContext) => readonly FormRowValues[];
   /** Adjusts the other rows after the row at `index` was edited. */
-  readonly afterEdit?: (rows: readonly FormRowValues[], index: number) => readonly FormRowValues[];
+  readonly afterEdit?: (
+    rows: readonly FormRowValues[],
+    index: number,
+    column: string,
+    context: ScenarioFormContext
+  ) => readonly FormRowValues[];
   /**
    * Converts the rows to a scenario change.
    *
@@ -124,7 +129,7 @@ export function parseNumberCell(
 
   const {integer, min, max} = options;
   const requirement = `must be a ${integer ? "whole " : ""}number from ${formatUpToTenDecimals(min)} to ${formatUpToTenDecimals(max)}`;
-  const parsed = parseLocalizedNumber(text, {requirement, ...options});
+  const parsed = parseLocalizedNumber(text, {requirement, written: "box", ...options});
   if ("problem" in parsed) throw new FormError(`${subject} ${parsed.problem}.`, cell);
   return parsed.value;
 }

@@ -37,7 +37,7 @@ const milestonesForm: SettingFormDefinition = {
     }));
     const parsed = parseMilestoneRows(
       tableRows.filter(({cells}) => cells.some(Boolean)),
-      {written: "typed"}
+      {written: "box"}
     );
     if ("problem" in parsed) throw new FormError(`${scenarioFields.milestones.label}, ${parsed.problem}.`);
     return {milestones: parsed.milestones.length ? parsed.milestones : undefined};

@@ -10,7 +10,7 @@ import type {Region} from "../field-kinds.js";
 import {type Scenario, scenarioFields} from "../fields.js";
 import {readNumber} from "../fleet/edit-cells.js";
 import {hasRegionalProfiles} from "../fleet/profiles.js";
-import {fromRows, placeRows, resizeRegion, sortByRegion, spreadRows, toRows} from "../fleet/rows.js";
+import {fromRows, mergeRows, placeRows, resizeRegion, sortByRegion, spreadRows, toRows} from "../fleet/rows.js";
 import {parseLocations, validateLocations} from "../locations.js";
 import {parseFieldText} from "../parse.js";
 import {SHARE_DIGITS} from "../region-counts.js";
@@ -104,6 +104,16 @@ export function removeRegion(name: string, scenario: Scenario): ScenarioChanges 
   };
 }
 
+/** Returns the changes that give the remaining regions a removed one's clusters. Its rows keep their sizes and growth. */
+export function keepClustersOf(name: string, before: Scenario): ScenarioChanges {
+  const {clusters, machines, classes, regions} = before;
+  if (!classes.length) return {clusters, machines};
+
+  const remaining = regions.filter((region) => region.name !== name);
+  const rows = mergeRows(spreadRows(placeRows(toRows(before), before), remaining));
+  return fromRows(sortByRegion(rows, remaining));
+}
+
 /** Sets a region's workload clusters. A percentage sets its share instead, and the fleet keeps its size. */
 export function setClusters(name: string, text: string, scenario: Scenario): ScenarioChanges {
   const {regions, clusters} = scenario;
@@ -193,7 +203,7 @@ export function setRoundTrip(name: string, other: string, text: string, {regionR
 
   const {min, max} = scenarioFields.regionRtt;
   const ms = read(name, `Round trip to ${other}`, () =>
-    unwrapParseResult(parseLocalizedNumber(text, {min, max, unit: "ms"}))
+    unwrapParseResult(parseLocalizedNumber(text, {min, max, unit: "ms", written: "box"}))
   );
   return {regionRtt: {...rest, [`${other}/${name}`]: ms}};
 }

@@ -122,12 +122,24 @@ const currencyForm: SettingFormDefinition = {
   label: scenarioFields.currency.label,
   layout: "cards",
   columns: (_, [row]) => [
-    {name: "code", label: "Currency code", options: toFormOptions(commonCurrencies), placeholder: USD.code},
+    {
+      name: "code",
+      label: "Currency code",
+      options: toFormOptions(commonCurrencies),
+      placeholder: USD.code,
+      waitsForCommit: true
+    },
     {name: "value", label: "Exchange rate (per 1 USD)", placeholder: isUsd(row?.code) ? "1" : ""}
   ],
   toRows({scenario}) {
     const currency = getDisplayCurrency(scenario);
     return [currency === USD ? {code: "", value: ""} : {code: currency.code, value: formatNumberCell(currency.rate)}];
+  },
+  // Another currency must not inherit the rate that is still in the box.
+  afterEdit([row = {}], _, column, {scenario}) {
+    const {code, rate} = getDisplayCurrency(scenario);
+    const isOther = column === "code" && row.code?.trim().toUpperCase() !== code.toUpperCase();
+    return [isOther && row.value === formatNumberCell(rate) ? {...row, value: ""} : row];
   },
   toChanges(rows, {scenario, input}) {
     const {label} = scenarioFields.currency;
