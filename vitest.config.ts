@@ -45,6 +45,7 @@ export default defineConfig({
     env: {TZ: "UTC", COLUMNS: ""},
     maxWorkers: 2,
     fsModuleCache: true,
+    sharedViteServer: false, // a shared server would load the model natively in the browser suites too
     projects: [
       {
         test: {
