@@ -3,7 +3,8 @@
 import {MAX_DECISION_RATIONALE_LENGTH} from "../../lib/analyses/compare/comparison.js";
 import {identifyDecision, isDecisionFor, type MemoText} from "../../lib/analyses/compare/workbook.js";
 import {createButton, el, setText} from "../dom.js";
-import {getScenarioStore} from "../page-scenario.js";
+import {findScenarioStore, getScenarioStore} from "../page-scenario.js";
+import {TYPING_PAUSE_MS} from "../text-box.js";
 import type {DecisionMemoState} from "./follow-memo.js";
 
 export interface DecisionInput {
@@ -61,7 +62,12 @@ export function createDecisionInput(): DecisionInput {
     edited = {decision, decisionFor: decision && identifyDecision(suggested)};
     update();
   });
-  box.addEventListener("change", commit);
+  const limit = saveWhileTyping(
+    box,
+    () => edited,
+    () => edited.decision !== ""
+  );
+  box.after(limit);
   followMemo(({decision, decisionFor}) => {
     edited = {decision, decisionFor};
     box.value = getText();
@@ -82,16 +88,49 @@ export function createDecisionRationaleInput(): HTMLElement & {readonly value: s
   const printed = el("p", "print-only");
   const update = () => printed.replaceChildren(...(box.value ? [el("b", "", "Rationale: "), box.value] : []));
   box.addEventListener("input", update);
-  box.addEventListener("change", async () => (await getScenarioStore()).setMemo({rationale: box.value}));
+  const limit = saveWhileTyping(box, () => ({rationale: box.value}));
   followMemo(({rationale}) => {
     box.value = rationale;
     update();
   });
 
   const note = "Links, scenario files, printouts and memo downloads include your text.";
-  const form = el("div", "screen-only", el("label", {for: box.id}, "Rationale"), box, el("p", "footnote", note));
+  const form = el("div", "screen-only", el("label", {for: box.id}, "Rationale"), box, limit, el("p", "footnote", note));
   const root = el("div", "rationale", form, printed);
   return Object.defineProperty(root, "value", {get: () => box.value}) as typeof root & {readonly value: string};
+}
+
+/** The count of characters appears once this share of them is used. */
+const NEARLY_FULL = 0.8;
+
+/**
+ * Saves a box's text after each pause, so that a reload keeps it, and makes the whole edit one undo step. Returns the
+ * note that shows the length limit.
+ *
+ * @param isReady whether the text can be saved before the user leaves the box
+ */
+function saveWhileTyping(box: HTMLTextAreaElement, read: () => Partial<MemoText>, isReady = () => true): HTMLElement {
+  const limit = el("small", {role: "status"});
+  let timer: NodeJS.Timeout | undefined;
+  let endTyping: ((isAccepted: boolean) => void) | undefined;
+
+  box.addEventListener("input", () => {
+    const {length} = box.value;
+    setText(limit, length < NEARLY_FULL * box.maxLength ? "" : `${length} of ${box.maxLength} characters. `);
+    endTyping ??= findScenarioStore()?.beginTyping();
+    clearTimeout(timer);
+    timer = setTimeout(() => isReady() && findScenarioStore()?.setMemo(read()), TYPING_PAUSE_MS);
+  });
+
+  function finish(): void {
+    clearTimeout(timer);
+    findScenarioStore()?.setMemo(read());
+    endTyping?.(true);
+    endTyping = undefined;
+  }
+  box.addEventListener("change", finish);
+  box.addEventListener("blur", () => endTyping && finish());
+  return limit;
 }
 
 async function followMemo(show: (memo: MemoText) => void): Promise<void> {
