@@ -21,6 +21,11 @@ const DAYS_PER_MONTH = 365.25 / 12;
 export const getClusterReviewParameter = ({reviewRules}: HealthCheckDefinitions, id: string): number =>
   getRowById(reviewRules, id, "verify/rules.csv").value;
 export const countDaysBetween = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / MS_PER_DAY;
+
+/** Returns the first day of the month that a number of months, which need not be whole, after a time falls in. */
+export const findMonthAfter = (from: string, months: number): string =>
+  `${new Date(Date.parse(from) + months * DAYS_PER_MONTH * MS_PER_DAY).toISOString().slice(0, 7)}-01`;
+
 export const formatSnapshotDate = ({collectedAt}: ManagementClusterSnapshot): string =>
   formatLongDate(collectedAt.slice(0, 10));
 

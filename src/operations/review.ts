@@ -8,19 +8,13 @@ import {
   formatActionDeadline,
   listNodeResizes
 } from "../lib/analyses/growth/actions.js";
-import {forecastRemainingCapacity, type ResourceHeadroomRow} from "../lib/analyses/growth/capacity-table.js";
+import {forecastRemainingCapacity} from "../lib/analyses/growth/capacity-table.js";
 import {forecastGrowth, type GrowthForecast} from "../lib/analyses/growth/forecast.js";
 import {getRunway} from "../lib/analyses/growth/runway.js";
-import type {LowLikelyHigh} from "../lib/common/engine/estimates.js";
 import {formatToAboutThreeDigits, upperFirst} from "../lib/common/text/format.js";
 import {formatMessage, formatVariant} from "../lib/inputs/catalog/messages.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
-import {
-  addMonths,
-  countMonthsUntil,
-  formatForecastDate,
-  getFirstDayOfNextMonth
-} from "../lib/model/base/forecast-dates.js";
+import {formatForecastDate} from "../lib/model/base/forecast-dates.js";
 import type {EvaluatedCapacityLimit} from "../lib/model/base/limits.js";
 import {listExistingNodeGroups} from "../lib/model/nodes/existing-nodes.js";
 import type {Plan} from "../lib/model/plan/plan.js";
@@ -32,12 +26,10 @@ import type {DeploymentConfigTables} from "./config/tables.js";
 import {describeDriftFromDeployedPlan} from "./differences.js";
 import type {ManagementClusterSnapshot} from "./health-check/snapshot.js";
 import type {HealthCheckDefinitions} from "./health-check/tables.js";
+import {applyObservedGrowth, findMeasuredShortages, type MeasuredShortage} from "./measured-shortages.js";
 import {
-  computeMonthlyGrowthFraction,
   countDaysBetween,
-  describeGrowthOutpacingFleet,
   findFleetGrowthTrend,
-  findTrendsOutgrowingFleet,
   fitMetricTrendsToSnapshots,
   formatSnapshotDate,
   getClusterReviewParameter,
@@ -116,39 +108,38 @@ export function reviewRunningCluster(
     ...(isStale ? [formatMessage(tables, "pace/old", {day: formatSnapshotDate(latest)})] : [])
   ];
 
-  const outliers = findGrowthOutliers(
+  const shortages = findMeasuredShortages(
     observed,
     latest.collectedAt,
     forecast.months.at(-1)?.fleet.date ?? today,
     limits,
     tables
   );
-  const [first] = outliers;
+  const [first] = shortages;
+  const outliers = shortages.filter(({isOutlier}) => isOutlier);
   const next = assessment.room.length ? nextShortage(forecast) : undefined;
-  const urgentOutlier = first && !(next && next.date <= first.date) ? first : undefined;
+  const urgent = first && !(next && next.date <= first.date) ? first : undefined;
   const byFleet = () =>
     assessment.room.length ? describeOutlook(forecast, usesObservedGrowth ? observed : undefined, tables) : [];
-  const outlook = urgentOutlier
+  const outlook = urgent
     ? [
         formatMessage(tables, "outlook", {
           span: observed.span,
-          lack: urgentOutlier.shortage,
-          date: formatForecastDate(urgentOutlier.date)
+          lack: urgent.shortage,
+          date: formatForecastDate(urgent.date)
         }),
-        urgentOutlier.range
+        urgent.range
       ]
     : byFleet();
   const causes = outliers.map((outlier) =>
     formatMessage(
       tables,
       "faster/cause",
-      outlier === urgentOutlier
-        ? {description: outlier.description}
-        : {...outlier, date: formatForecastDate(outlier.date)}
+      outlier === urgent ? {description: outlier.description} : {...outlier, date: formatForecastDate(outlier.date)}
     )
   );
 
-  const leadsWithOutlook = (usesObservedGrowth || urgentOutlier) && outlook.length && !isShortToday(forecast);
+  const leadsWithOutlook = (usesObservedGrowth || urgent) && outlook.length && !isShortToday(forecast);
   const [heading = "", ...lead] = leadsWithOutlook
     ? [...outlook, ...causes, assessment.sentence]
     : [assessment.sentence, ...outlook, ...causes];
@@ -157,12 +148,12 @@ export function reviewRunningCluster(
     ...assessment,
     heading,
     lead: lead.filter(Boolean).join(" "),
-    room: assessment.room.length ? applyObservedGrowth(forecastRemainingCapacity(forecast).rows, outliers) : [],
+    room: assessment.room.length ? applyObservedGrowth(forecastRemainingCapacity(forecast).rows, shortages) : [],
     end: forecast.months.at(-1)?.fleet.date,
     since: previous && formatMessage(tables, "since", {day: formatSnapshotDate(previous)}),
     changes: previous ? describeChangesBetweenSnapshots(previous, latest, catalog, tables) : [],
     pace: {...observed, notes},
-    steps: scheduleSteps(assessment.mends, forecast, outliers, tables),
+    steps: scheduleSteps(assessment.mends, forecast, shortages, tables),
     differences: baseline ? describeDriftFromDeployedPlan(latest, baseline, catalog, tables) : []
   };
 }
@@ -202,95 +193,6 @@ function describeOutlook(
   return [outlook, formatMessage(tables, "outlook-range", early === late ? {} : {early, late})];
 }
 
-/** A resource that grows faster than the fleet and will reach its limit within the forecast. */
-interface GrowthOutlier {
-  readonly id: string;
-  /** The ISO date on which the resource is likely to reach its limit. */
-  readonly date: string;
-  /** A description of how fast the resource grows. */
-  readonly description: string;
-  /** What happens when the resource reaches its limit, such as "control plane memory runs out". */
-  readonly shortage: string;
-  /** A sentence that gives the earliest and latest dates on which the resource could reach its limit. */
-  readonly range: string;
-  readonly note: string;
-  /** The usage at the end of the forecast, as a multiple of the current usage. */
-  readonly times: number;
-  readonly unit: string;
-  readonly used: number;
-  readonly capacity: number;
-}
-
-/**
- * Returns the resources that clearly outgrow the fleet and will reach their limit by the date `until`, earliest first.
- * The plan assumes that usage follows fleet size, so such growth is a fault to investigate, not a reason to buy
- * hardware.
- */
-function findGrowthOutliers(
-  observed: MetricTrendsAcrossSnapshots,
-  taken: string,
-  until: string,
-  limits: readonly EvaluatedCapacityLimit[],
-  tables: HealthCheckDefinitions
-): GrowthOutlier[] {
-  const found = findTrendsOutgrowingFleet(observed).flatMap((trend) => {
-    const {id} = trend;
-    const limit = limits.find((candidate) => candidate.id === tables.queries.find((query) => query.id === id)?.limit);
-    if (!limit || limit.utilisation >= 1) return [];
-    const first = getFirstDayOfNextMonth(taken);
-
-    const months = countMonthsUntil(until, first) + 1;
-    const share = computeMonthlyGrowthFraction(trend);
-    const monthsUntilFull = (end: keyof LowLikelyHigh) =>
-      Math.ceil((1 / limit.utilisation - 1) / computeMonthlyGrowthFraction(trend, end));
-    if (monthsUntilFull("likely") > months) return [];
-    const [early, late] = (["high", "low"] as const).map(
-      (end) => monthsUntilFull(end) <= months && formatForecastDate(addMonths(first, monthsUntilFull(end) - 1))
-    );
-    return {
-      id,
-      date: addMonths(first, monthsUntilFull("likely") - 1),
-      description: describeGrowthOutpacingFleet(trend, tables),
-      shortage: formatVariant(tables, "faster-lack", id),
-      range: formatMessage(tables, "outlook-range", early === late ? {} : {early, late}),
-      note: formatMessage(tables, "faster/note"),
-      times: 1 + share * months,
-      unit: limit.unit,
-      used: limit.demand,
-      capacity: limit.capacity
-    };
-  });
-  return sort(found, ({date}) => date);
-}
-
-/**
- * Moves up the date on which etcd storage or control plane memory runs out, if its measured growth is faster than
- * forecast. If there are `outliers`, the rows are also sorted by that date.
- */
-function applyObservedGrowth(
-  rows: readonly ResourceHeadroomRow[],
-  outliers: readonly GrowthOutlier[]
-): ResourceHeadroomRow[] {
-  const updated = rows.map((row) => {
-    const resource = outliers.find(({id}) => row.id === (id === "etcd-size" ? "etcd-db" : "machines/control-plane"));
-    if (!resource || (row.runsOut && row.runsOut <= resource.date)) return row;
-
-    // A larger fleet could exhaust the control plane's CPU first, but this growth is in its memory.
-    const {unit, used, capacity} = resource;
-    const shown =
-      row.unit === "vCPU"
-        ? {...row, name: "Control plane memory", note: "Per node", unit, used, capacity, maximum: capacity}
-        : row;
-    return {
-      ...shown,
-      later: shown.used * resource.times,
-      runsOut: resource.date,
-      note: `${shown.note}; ${resource.note}`
-    };
-  });
-  return outliers.length ? sort(updated, ({runsOut}) => runsOut ?? undefined) : updated;
-}
-
 /** Capitalizes the reason for a recommended action and ends it with a period. A leading "etcd" stays lowercase. */
 export function formatReasonAsSentence(why: string): string {
   const sentence = why.startsWith("etcd") ? why : upperFirst(why);
@@ -325,7 +227,7 @@ export function formatGrowthTrendTableRow({
 function scheduleSteps(
   remediations: readonly ClusterRemediation[],
   forecast: GrowthForecast,
-  outliers: readonly GrowthOutlier[],
+  shortages: readonly MeasuredShortage[],
   tables: HealthCheckDefinitions
 ): ReviewStep[] {
   const {today, start} = forecast.growth;
@@ -358,7 +260,7 @@ function scheduleSteps(
   const remediationSteps = remediations.flatMap((remediation) => {
     const {kind, problem, command} = remediation;
     const action = findAction(remediation);
-    const full = kind === "quota" && outliers.find(({id}) => id === "etcd-size");
+    const full = kind === "quota" && shortages.find(({id}) => id === "etcd-size");
     if (full && !(action && action.date <= full.date)) return step(full.date, problem, "", command);
     if (action) return command ? step(action.date, problem, action.why, command) : actionToStep(action);
     if (kind === "flags" && !areFlagsDue) return [];
@@ -367,9 +269,11 @@ function scheduleSteps(
 
   const covered = [...remediations.map(findAction), areFlagsDue && flags];
   const others = actions.filter((action) => !covered.includes(action)).map(actionToStep);
-  const investigations = outliers.map(({id, shortage, date}) =>
-    step(start, formatVariant(tables, "faster-step", id), `${shortage} in ${formatForecastDate(date)}`)
-  );
+  const investigations = shortages
+    .filter(({isOutlier}) => isOutlier)
+    .map(({id, shortage, date}) =>
+      step(start, formatVariant(tables, "faster-step", id), `${shortage} in ${formatForecastDate(date)}`)
+    );
   return sort([...remediationSteps, ...investigations, ...others, ...upgradeSteps], ({date}) =>
     date && date < start ? start : date
   );

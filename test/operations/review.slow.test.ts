@@ -124,28 +124,40 @@ describe("the growth rate estimated from cluster snapshots", () => {
   });
 
   test("forecasts when etcd fills up if it grows faster than the fleet", async () => {
-    // From 1,250 MB at 150 MB a month, the database passes 75% of 2 GiB (1,611 MB) in the third month.
+    // From 1,250 MB on December 15, at 4.9 MB a day, the database passes 75% of 2 GiB (1,611 MB) on February 27.
     const filling = growing(/database \d+/, (month) => `database ${(500 + 150 * month) * 1e6}`);
     const {heading, lead, room, steps} = await runReview(filling);
     expect(heading).toBe(
-      "At the growth rate of the last 5 months, etcd reaches its quota alert threshold in March 2027."
+      "At the growth rate of the last 5 months, etcd reaches its quota alert threshold in February 2027."
     );
     // The database grew by 750 MB in 153 days.
     expect(lead).toMatch(/database is growing faster than the fleet, at 149 MB per month[.]/);
     expect(room[0]).toMatchObject({
       id: "etcd-db",
-      runsOut: "2027-03-01",
+      runsOut: "2027-02-01",
       later: expect.closeTo(1_250 + 37 * 149.2, -1)
     });
     const findStepDates = (prefix: string) =>
       steps.flatMap(({problem, when}) => (problem.startsWith(prefix) ? when : []));
     expect([findStepDates("Find out what is filling"), findStepDates("Raise the etcd quota")]).toEqual([
       ["Now"],
-      ["By March 2027"]
+      ["By February 2027"]
     ]);
     expect((await headroom("grow", filling)).said.join()).toMatch(
       /faster than the fleet.*verify to see when it reaches its limit/
     );
+  });
+
+  test("dates etcd's alert from its measured size, even if it grows with the fleet", async () => {
+    // Each cluster adds 14 MB, far more than the model expects. From 1,400 MB on December 15, at 140 MB a month,
+    // the database passes 75% of 2 GiB (1,611 MB) a month and a half later, on January 30.
+    const snapshots = [80, 90, 100].map((clusters, month) =>
+      snapshotOn(day(10 + month), clusters, [/database \d+/, `database ${14e6 * clusters}`])
+    );
+    const {heading, room, steps} = await runReview(snapshots);
+    expect(heading).toMatch(/etcd reaches its quota alert threshold in January 2027/);
+    expect(room[0]).toMatchObject({id: "etcd-db", runsOut: "2027-01-01"});
+    expect(steps.filter(({problem}) => problem.startsWith("Find out"))).toEqual([]);
   });
 
   test("forecasts a control plane shortage when only API server memory grows", async () => {
