@@ -4,11 +4,14 @@ import {approvePlan} from "../src/lib/analyses/growth/approve.js";
 import {parseLocalizedNumber} from "../src/lib/common/text/numbers.js";
 import {changeExchangeRate} from "../src/lib/inputs/scenario/exchange-rate.js";
 import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
+import {parseProfileGrowth} from "../src/lib/inputs/scenario/fleet/profile-growth.js";
 import {toRows} from "../src/lib/inputs/scenario/fleet/rows.js";
+import {editFleet} from "../src/lib/inputs/scenario/fleet/table-changes.js";
 import {keepClustersOf, removeRegion} from "../src/lib/inputs/scenario/forms/region-edits.js";
 import {unitPickerFormsBySetting} from "../src/lib/inputs/scenario/forms/unit-forms.js";
 import {completeScenario} from "../src/lib/inputs/scenario/scenario.js";
 import {at, forecast} from "./sheet/plans.js";
+import {fleetOf} from "./support/fleet-tables.js";
 import {catalog} from "./support/library.js";
 
 describe("a box", () => {
@@ -91,6 +94,31 @@ describe("keeping the clusters of a removed region", () => {
     expect(totals).toEqual({"Production with 12": 60, "Analytics with 30": 40, "Stores with 2": 120, target: 300});
     expect(store.value.classes?.map((each) => each.region)).not.toContain(region);
   });
+});
+
+describe("naming the only region in the fleet table", () => {
+  test.each<ScenarioInput>([
+    {clusters: 240, machines: 2_511},
+    {clusters: 240, provider: "aws"},
+    {...fleetOf("web:60:3:12", "db:20:1:4"), profileGrowth: ["db:50"]}
+  ])("is no what-if for %j", (input) => {
+    const store = new ScenarioStore(catalog, input);
+    const edit = (index: number, column: "region" | "clusters", text: string) =>
+      store.set(editFleet(completeScenario(store.value, catalog), {index}, column, text));
+
+    for (const index of (input.classes ?? [input]).keys()) {
+      edit(index, "region", "Main site");
+      expect(store.baseline.regions?.[0]?.name).toBe("Main site");
+      expect(store.differsFromBaseline).toBe(false);
+    }
+    edit(0, "clusters", "+1");
+    expect(store.differsFromBaseline).toBe(true);
+  });
+});
+
+test("a target for a quarter or a half year is due in its last month", () => {
+  const months = ["Q4 2028", "2028 Q1", "H1 2029", "Oct 2028"].map((date) => parseProfileGrowth(`to 300 by ${date}`));
+  expect(months).toEqual(["2028-12", "2028-03", "2029-06", "2028-10"].map((by) => ({target: 300, by})));
 });
 
 describe("the exchange rate", () => {

@@ -170,7 +170,7 @@ export async function createCliInvocation(
       if (excess && (command.input.machinesPerCluster ?? command.input.clusters)) throw new Error(excess);
       if (excess) log(`${excess}. The plan is sized for that maximum.`);
       const note = describeScaledMachines(saved, command.input, sized);
-      for (const sentence of [note, ...describeOverruledRows(sized, command)]) if (sentence) log(sentence);
+      for (const sentence of [note, ...describeOverruledRows(sized, command, today)]) if (sentence) log(sentence);
       const located = locate(sized);
       if (!command.input.placement && endsSharing(saved, located)) {
         log(

@@ -5,7 +5,7 @@ import {findProviderMetadata} from "../lib/inputs/catalog/vocabulary.js";
 import type {Region} from "../lib/inputs/scenario/field-kinds.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {toRows} from "../lib/inputs/scenario/fleet/rows.js";
-import {describeShrinkingRows} from "../lib/inputs/scenario/fleet/table.js";
+import {describeOvertakenTargets} from "../lib/inputs/scenario/fleet/target-warnings.js";
 import {lockMachineRatio} from "../lib/inputs/scenario/machine-ratio.js";
 import {expandRegionShorthands} from "../lib/inputs/scenario/region-counts.js";
 import {listChosenHubs} from "../lib/inputs/scenario/region-references.js";
@@ -61,12 +61,12 @@ export function followImportedRegions(saved: ScenarioInput, imported: ScenarioIn
   };
 }
 
-/** Warns of growth targets that shrink a row, and of shares that the rows overrule. */
-export function describeOverruledRows(input: ScenarioInput, {hasShares}: ParsedCommand): string[] {
+/** Warns of growth targets that are overtaken, and of shares that the rows overrule. */
+export function describeOverruledRows(input: ScenarioInput, {hasShares}: ParsedCommand, today: string): string[] {
   const rows = toRows(input);
   const ignoresShares = hasShares && rows.length > 0 && rows.every(({region}) => region);
   return [
-    describeShrinkingRows(rows),
+    describeOvertakenTargets(input, today),
     ignoresShares
       ? "the shares in --regions have no effect, because every row of the fleet names its region. To resize a region, use --region-clusters."
       : ""

@@ -7,8 +7,7 @@ import type {DecodedTableText} from "../lib/common/text/files.js";
 import {isObject, tryParseJson} from "../lib/common/text/parse.js";
 import {decodeTableFile, decodeTextTable} from "../lib/common/text/table-file.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
-import {toRows} from "../lib/inputs/scenario/fleet/rows.js";
-import {describeShrinkingRows} from "../lib/inputs/scenario/fleet/table.js";
+import {describeOvertakenTargets} from "../lib/inputs/scenario/fleet/target-warnings.js";
 import type {ScenarioFormContext} from "../lib/inputs/scenario/forms/form.js";
 import {readUploadedBytes} from "./files.js";
 import {openImportPreview, type RememberedColumns} from "./import-preview.js";
@@ -87,7 +86,7 @@ export async function previewList({
       const resets = context && getProviderResets(first.input, context);
       // The old provider's managed control planes must not decide how machines are counted.
       const imported = resets ? importInto({...plan, ...resets} as ScenarioInput) : first;
-      const shrinking = describeShrinkingRows(toRows(imported.input));
+      const overtaken = describeOvertakenTargets(imported.input, getTodayIsoDate());
 
       const applyImport = () => {
         const problem = apply({...resets, ...imported.input});
@@ -96,7 +95,7 @@ export async function previewList({
         if (!isFleet) writeBrowserStorage(storageKey, JSON.stringify({headings, columns: choices.columns ?? {}}));
         onImported(imported.totals);
       };
-      return {...imported, notes: shrinking ? [shrinking, ...imported.notes] : imported.notes, apply: applyImport};
+      return {...imported, notes: overtaken ? [overtaken, ...imported.notes] : imported.notes, apply: applyImport};
     }
   });
 }

@@ -103,6 +103,27 @@ describe("the command line", () => {
     const {classes, regions, profileGrowth, regionProviders} = scenario;
     expect(await planList(formatFleetCsv(scenario))).toMatchObject({classes, regions, profileGrowth, regionProviders});
   });
+
+  const fleets: ScenarioInput[] = [{clusters: 240, machines: 2_400}, fleetOf("web:30:3:5", "db:9:3:4"), insurer];
+  test.each<ScenarioInput>([
+    {provider: "vsphere", growthPercent: 40},
+    {provider: "metal3", growthPercent: -5},
+    {provider: "aws", growthPercent: 0},
+    {provider: "openstack", to: 1_600, targetDate: "2028-12-01"},
+    {mode: "linear", clustersNumber: 30, per: "quarter", growthEvents: ["2027-09:150"]},
+    {
+      mode: "milestones",
+      milestones: [
+        {date: "2028-01-01", clusters: 300},
+        {date: "2029-01-01", clusters: 1_400, machines: 20_000}
+      ]
+    }
+  ])("carries %j through an exported table", async (settings) => {
+    for (const fleet of fleets)
+      expect(await planList(formatFleetCsv(completeScenario({...fleet, ...settings}, catalog)))).toMatchObject(
+        settings
+      );
+  });
 });
 
 test("plan JSON gives each region's share and machines, and reopens as the same table", async () => {

@@ -39,6 +39,8 @@ export function createFactRow(id: FactId, store: ScenarioStore): FactRow {
   let question: Question;
   let currency: Currency;
   let isOpen = true;
+  /** From the first key until the user leaves the row, its button stays Confirm, although the value already applies. */
+  let isEditing = false;
   const boxes: FactBox[] = [];
 
   // An answer can follow another before its plan has arrived.
@@ -51,11 +53,7 @@ export function createFactRow(id: FactId, store: ScenarioStore): FactRow {
   // A drag can change the server whose price the row asks for.
   if (id === "server") dimElementWhenStale(inputs);
   const messages = el("div", "fact-messages");
-  const action = createButton(
-    "",
-    () => store.answer((isOpen ? confirmFact : reopenFact)(id, getCurrent())),
-    "text-link fact-action screen-only"
-  );
+  const action = createButton("", confirmOrReopen, "text-link fact-action screen-only");
   const range = dimElementWhenStale(el("div", "fact-range"));
   const explanation = el("p", "");
   const query = el("div", "");
@@ -70,6 +68,26 @@ export function createFactRow(id: FactId, store: ScenarioStore): FactRow {
     messages,
     details
   );
+
+  function confirmOrReopen(): void {
+    const current = getCurrent();
+    const isAnswered = !listFacts(current.scenario, current.catalog).open.includes(id);
+    const isRefused = element.querySelector('[aria-invalid="true"]');
+    if (!isEditing) store.answer((isOpen ? confirmFact : reopenFact)(id, current));
+    else if (!isAnswered && !isRefused) store.answer(confirmFact(id, current));
+    setEditing(false);
+  }
+
+  function setEditing(value: boolean): void {
+    if (value === isEditing) return;
+    isEditing = value;
+    show(context);
+  }
+  element.addEventListener("input", () => setEditing(isEditing || isOpen));
+  element.addEventListener("focusout", ({relatedTarget}) => {
+    // Safari does not give a clicked button the focus.
+    if (!element.contains(relatedTarget as Node | null) && !action.matches(":hover")) setEditing(false);
+  });
 
   const createToggle = (text: string, className: string) =>
     Object.assign(createButton(text, toggleDetails, className), {ariaExpanded: String(!details.hidden)});
@@ -110,20 +128,22 @@ export function createFactRow(id: FactId, store: ScenarioStore): FactRow {
     inputs.ariaBusy = null;
     setText(printedValue, isOpen ? upperFirst(question.assumed) : "");
     element.ariaLabel = `Assumption: ${question.label}`;
-    setText(action, isOpen ? "Confirm" : "Reopen");
+    setText(action, isOpen || isEditing ? "Confirm" : "Reopen");
     action.ariaLabel = `${action.textContent}: ${question.label}`;
     // A value from elsewhere, such as a price book, can answer a fact too.
     const reopened = completeScenario({...scenario, ...reopenFact(id, context)}, catalog);
-    action.hidden = !isOpen && !listFacts(reopened, catalog).open.includes(id) && id !== "pods";
+    action.hidden = !isOpen && !isEditing && !listFacts(reopened, catalog).open.includes(id) && id !== "pods";
     element.dataset.state = isOpen ? "open" : answered.includes(id) ? "answered" : "moot";
 
-    // The storage rates follow once the VMs have theirs.
-    const count = id === "chargeback" && !paysChargebackRates(scenario, catalog.prices) ? 2 : question.inputs.length;
+    // The storage rates appear with the first key that is typed.
+    const isShort = id === "chargeback" && !isEditing && !paysChargebackRates(scenario, catalog.prices);
+    const count = isShort ? 2 : question.inputs.length;
     for (const [index, input] of question.inputs.entries()) {
       boxes[index] ??= addBox(index);
       boxes[index].show(input, currency);
     }
-    for (const [index, box] of boxes.entries()) box.element.hidden = index >= count;
+    for (const [index, box] of boxes.entries())
+      box.element.hidden = index >= count && !box.element.querySelector("input")?.value;
 
     if (!filter) return;
     for (const button of filter.querySelectorAll("button"))

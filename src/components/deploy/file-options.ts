@@ -13,7 +13,7 @@ import {
 } from "../../operations/config/versions.js";
 import {el} from "../dom.js";
 import {readQuery} from "../state/address.js";
-import {syncInputWithUrl} from "../state/url-parameters.js";
+import {setUrlParameter, syncInputWithUrl} from "../state/url-parameters.js";
 
 export interface ConfigGenerationFormValues {
   /** Whether to generate only the sizing overlays for an existing installation, instead of a full configuration. */
@@ -71,12 +71,15 @@ function labeledSelect(label: string, values: readonly string[], initial: string
   }) as typeof root & Input<string>;
 }
 
-/** Creates a checkbox for each optional file group. The input's value lists the names of the checked groups. */
+/** Creates a checkbox for each optional file group. Its value, which the URL stores, lists the checked groups. */
 export function createOptionalConfigFileCheckboxes(): Input<string[]> {
   const labels = OPTIONAL_FILE_GROUPS.map(({name, about}) =>
     el("label", "", el("input", {type: "checkbox", value: name}), about)
   );
   const root = el("div", "optional-files", labels);
   const get = () => Array.from(root.querySelectorAll<HTMLInputElement>(":checked"), ({value}) => value);
+  const linked = new URLSearchParams(readQuery()).get("c.with")?.split(",") ?? [];
+  for (const box of root.querySelectorAll("input")) box.checked = linked.includes(box.value);
+  root.addEventListener("change", () => setUrlParameter("c.with", get().join()));
   return Object.defineProperty(root, "value", {get}) as typeof root & Input<string[]>;
 }

@@ -7,15 +7,9 @@ import {addRow, nameScope, pasteCells} from "../../lib/inputs/scenario/fleet/edi
 import {describeTargetDate} from "../../lib/inputs/scenario/fleet/profile-growth.js";
 import {spreadRows} from "../../lib/inputs/scenario/fleet/rows.js";
 import type {FleetColumn, RowScope, TableRow} from "../../lib/inputs/scenario/fleet/table.js";
-import {
-  describeShrinkingRows,
-  fleetColumns,
-  isInScope,
-  listSubtotals,
-  listTableRows,
-  sumRows
-} from "../../lib/inputs/scenario/fleet/table.js";
+import {fleetColumns, isInScope, listSubtotals, listTableRows, sumRows} from "../../lib/inputs/scenario/fleet/table.js";
 import {editFleet, saveRows} from "../../lib/inputs/scenario/fleet/table-changes.js";
+import {describeOvertakenTargets} from "../../lib/inputs/scenario/fleet/target-warnings.js";
 import type {ScenarioChanges, ScenarioFormContext} from "../../lib/inputs/scenario/forms/form.js";
 import {FormError, toFormOptions} from "../../lib/inputs/scenario/forms/form.js";
 import {findTargetDate} from "../../lib/model/fleet/growth-target.js";
@@ -59,7 +53,7 @@ let tableCount = 0;
 export function createFleetTable(apply: ScenarioChangeHandler, importList: (file: File) => void): ScenarioFieldControl {
   let scenario: Scenario;
   const message = createErrorMessageElement();
-  const shrinking = el("small", {class: "warning", role: "status"});
+  const overtaken = el("small", {class: "warning", role: "status"});
   const estimate = el("small", {hidden: ""}, ESTIMATED_SPLIT);
   const regionList = el("datalist", {id: `fleet-regions-${++tableCount}`});
   const table = el(
@@ -123,7 +117,7 @@ export function createFleetTable(apply: ScenarioChangeHandler, importList: (file
     const totals = listSubtotals(rows, scenario.regions);
 
     setText(message, "");
-    setText(shrinking, describeShrinkingRows(rows));
+    setText(overtaken, describeOvertakenTargets(scenario, getTodayIsoDate()));
     estimate.hidden = !scenario.classes.length || rows.length <= scenario.classes.length;
     setSelectOptions(regionList, toFormOptions(scenario.regions.map(({name}) => name)));
     showLines(
@@ -147,7 +141,7 @@ export function createFleetTable(apply: ScenarioChangeHandler, importList: (file
   const element = el(
     "div",
     "fleet-table",
-    el("div", "fleet-tables", el("div", "", table, footer, estimate, shrinking), subtotals),
+    el("div", "fleet-tables", el("div", "", table, footer, estimate, overtaken), subtotals),
     message,
     regionList
   );

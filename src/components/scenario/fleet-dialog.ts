@@ -72,6 +72,7 @@ export function openFleetDialog(page: ScenarioStore, list?: File): void {
 
   async function submit(event: SubmitEvent): Promise<void> {
     event.preventDefault();
+    confirm.focus(); // The box that is being edited applies its text.
     const invalid = form.querySelector<HTMLElement>('.question:not([hidden]) [aria-invalid="true"]');
     if (invalid) {
       invalid.focus();
@@ -88,6 +89,8 @@ export function openFleetDialog(page: ScenarioStore, list?: File): void {
   }
 
   form.addEventListener("submit", submit);
+  // Leaving a box can add or remove its error, which would move these buttons in the middle of a click.
+  for (const button of [cancel, confirm]) button.addEventListener("mousedown", (event) => event.preventDefault());
   // The page's shortcuts, such as Undo, would change the plan behind the dialog.
   dialog.addEventListener("keydown", (event) => event.stopPropagation());
   answers.on("change", show);

@@ -18,7 +18,6 @@ import {unitPickerFormsBySetting} from "../../lib/inputs/scenario/forms/unit-for
 import {DEFAULT_GROWTH_PERCENT} from "../../lib/inputs/scenario/growth-fields.js";
 import {getOptionLabel} from "../../lib/inputs/scenario/link.js";
 import {getBomTier} from "../../lib/inputs/tiers/registry.js";
-import {paysChargebackRates} from "../../lib/model/cost/chargeback-rates.js";
 import {createFactBox, type FactBox} from "../assumptions/fact-box.js";
 import {createButton, createSegmentedControl, type ElementChild, el} from "../dom.js";
 import {createFleetTable} from "../fleet/table.js";
@@ -382,8 +381,6 @@ function createPriceQuestion(
       }
       box.show(input, getDisplayCurrency(scenario));
     }
-    const count = paysChargebackRates(scenario, undefined) ? inputs.length : 2;
-    for (const [index, box] of boxes.entries()) box.element.hidden = index >= count;
   }
   const question = renderQuestion(name, show, el("div", "", answer, messages));
   return question;

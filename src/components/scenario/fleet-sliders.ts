@@ -46,18 +46,19 @@ export function createFleetSliders(store: ScenarioStore): FleetSliders {
 
   function createSlider(key: CountKey, label: string, caption?: HTMLElement) {
     function onInput(value: number | undefined, isDragging?: boolean): string {
-      if (!isDragging && typed.apply(key, value)) return "";
-
-      moving = key;
-      const problem = isDragging ? store.drag(toChanges(key, value)) : store.trySet(toChanges(key, value));
-      moving = undefined;
-      return problem;
+      function move(): string {
+        moving = key;
+        const problem = isDragging ? store.drag(toChanges(key, value)) : store.trySet(toChanges(key, value));
+        moving = undefined;
+        return problem;
+      }
+      return isDragging ? move() : typed.apply(key, value, move);
     }
 
     const slider = createFleetSizeSlider(key, {
       label,
       onInput,
-      onTyped: () => typed.finish(key),
+      onTyped: (count) => typed.finish(key, count),
       onGrab: () => store.beginEdit(),
       onRelease: () => store.endEdit(),
       ...(caption && {caption})

@@ -28,48 +28,74 @@ function startPlan(store: ScenarioStore, input: ScenarioInput, example: ScaleTie
 }
 
 export interface TypedCounts {
-  /** Applies a typed count if it describes the user's own fleet, and returns whether it did. */
-  readonly apply: (key: CountKey, count: number | undefined) => boolean;
-  /** Records that the user has finished typing in a box. */
-  readonly finish: (key: CountKey) => void;
+  /**
+   * Applies a typed count, and returns an error message or "".
+   *
+   * @param applyAlone applies it as a slider would
+   */
+  readonly apply: (key: CountKey, count: number | undefined, applyAlone: () => string) => string;
+  /** Records the count that a box ends with, even if the other count rules it out for now. */
+  readonly finish: (key: CountKey, count: number | undefined) => void;
+}
+
+type Counts = Partial<Record<CountKey, number | undefined>>;
+
+/** Two counts that are typed one after the other, with the example that they were typed into. */
+interface Pair {
+  readonly example: ScaleTierPreset | undefined;
+  readonly finished: Counts;
+  /** The plan and its baseline after the last key. Any other edit ends the pair. */
+  plans: readonly ScenarioInput[];
 }
 
 /**
- * Follows the counts that are typed into the untouched example. One outside its scale tier starts the user's own plan.
- * The other box then completes that plan, and any later edit is a what-if.
+ * Takes two counts that are typed one after the other as one fleet, in either order. In the untouched example, a count
+ * outside its scale tier starts the user's own plan.
  */
 export function followTypedCounts(store: ScenarioStore): TypedCounts {
-  let started: {example: ScaleTierPreset; plan: ScenarioInput; finished: Set<CountKey>} | undefined;
+  let pair: Pair | undefined;
+  const listPlans = () => [store.value, store.baseline];
 
-  function apply(key: CountKey, count: number | undefined): boolean {
-    if (started?.plan !== store.value || store.differsFromBaseline) started = undefined;
-    const example = started?.example ?? (store.differsFromBaseline ? undefined : findExample(store));
-    if (!example || count === undefined || started?.finished.has(key)) return false;
+  function apply(key: CountKey, count: number | undefined, applyAlone: () => string): string {
+    if (!pair || key in pair.finished || pair.plans.some((plan, index) => plan !== listPlans()[index]))
+      pair = {example: store.differsFromBaseline ? undefined : findExample(store), finished: {}, plans: []};
 
-    const finished = started?.finished ?? new Set<CountKey>();
-    if (!finished.size) {
-      const scaled = key === "clusters" && {
-        machines: Math.round((count * example.input.machines) / example.input.clusters)
-      };
-      const onExample = {...example.input, ...scaled, [key]: count};
-      if (findScaleTier(onExample, store.catalog) === example.id) {
-        // A pause after the first digits of a larger number has started a plan.
-        if (started) store.replace(onExample, "", {baseline: example.input});
-        const wasStarted = Boolean(started);
-        started = undefined;
-        return wasStarted;
-      }
-    }
-
-    const base = finished.size
-      ? store.value
-      : {...newPlanSettings, ...(key === "machines" && {clusters: example.input.clusters})};
-    const input = {...base, [key]: count};
-    if ((input.machines ?? Infinity) < (input.clusters ?? 0)) return false;
-
-    startPlan(store, input, example);
-    started = {example, plan: store.value, finished};
-    return true;
+    const problem = count === undefined ? applyAlone() : applyCounts(pair, key, count, applyAlone);
+    pair.plans = listPlans();
+    return problem;
   }
-  return {apply, finish: (key) => started?.finished.add(key)};
+
+  function applyCounts({example, finished}: Pair, key: CountKey, count: number, applyAlone: () => string): string {
+    const {clusters, machines}: Counts = {...finished, [key]: count};
+    const isEnough = machines !== undefined && machines >= (clusters ?? example?.input.clusters ?? 0);
+    const counts = {...(clusters && {clusters}), ...(isEnough && {machines})};
+    if (key === "machines" && !isEnough) return applyAlone();
+
+    if (example && leavesScaleTier(example, counts, store)) {
+      startPlan(store, {...newPlanSettings, clusters: example.input.clusters, ...counts}, example);
+      return "";
+    }
+    // A pause after the first digits of a larger number has started a plan.
+    if (example && !findExample(store)) store.replace(example.input, "", {baseline: example.input});
+    return clusters && isEnough ? store.trySet(counts) : applyAlone();
+  }
+
+  function finish(key: CountKey, count: number | undefined): void {
+    if (!pair) return;
+    pair.finished[key] = count;
+    pair.plans = listPlans();
+  }
+  return {apply, finish};
+}
+
+function leavesScaleTier(
+  {id, input}: ScaleTierPreset,
+  {clusters, machines}: Counts,
+  {catalog}: ScenarioStore
+): boolean {
+  const fleets = [
+    clusters && {clusters, machines: Math.round((clusters * input.machines) / input.clusters)},
+    machines && {machines}
+  ];
+  return fleets.some((fleet) => fleet && findScaleTier({...input, ...fleet}, catalog) !== id);
 }

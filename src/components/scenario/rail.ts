@@ -1,8 +1,10 @@
 // Builds the rail, which holds the inputs on every page: the state of the plan, two sliders and the main facts.
 
+import {describeOvertakenTargets} from "../../lib/inputs/scenario/fleet/target-warnings.js";
 import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
-import {createButton, el} from "../dom.js";
+import {createButton, el, setText} from "../dom.js";
 import type {ScenarioStore} from "../state/store.js";
+import {getTodayIsoDate} from "../state/today.js";
 import {yieldToNextPaint} from "../workers.js";
 import type {SettingsDrawer} from "./drawer.js";
 import {createFactRows} from "./fact-rows.js";
@@ -14,6 +16,7 @@ import {createPlanStateCard} from "./plan-state.js";
 /** Creates the rail and keeps it in sync with the store. The Settings drawer opens in place of its rows. */
 export function createRail(store: ScenarioStore, drawer: SettingsDrawer): HTMLElement {
   const sliders = createFleetSliders(store);
+  const overtaken = el("small", {class: "warning", role: "status", hidden: ""});
   const facts = createFactRows(drawer.edit);
   const planFleet = () => openFleetDialog(store);
   // During a what-if, the card has other buttons.
@@ -30,6 +33,8 @@ export function createRail(store: ScenarioStore, drawer: SettingsDrawer): HTMLEl
   function show(): void {
     const scenario = completeScenario(store.value, store.catalog);
     sliders.show(scenario);
+    setText(overtaken, describeOvertakenTargets(scenario, getTodayIsoDate()));
+    overtaken.hidden = !overtaken.textContent;
     facts.show(scenario);
     start.hidden = !store.differsFromBaseline;
   }
@@ -44,6 +49,7 @@ export function createRail(store: ScenarioStore, drawer: SettingsDrawer): HTMLEl
     "rail",
     createPlanStateCard(store, planFleet),
     sliders.elements,
+    overtaken,
     fold,
     el("div", "rail-facts", facts.elements, createOptionRow(store), createOverridesRow(store), links),
     drawer.element

@@ -3,6 +3,7 @@
 import {formatNumber, formatQuantity} from "../../lib/common/text/format.js";
 import {formatFieldLabelWithUnit, getFieldElementId} from "../../lib/inputs/scenario/field-kinds.js";
 import {scenarioFields} from "../../lib/inputs/scenario/fields.js";
+import {parseFieldText} from "../../lib/inputs/scenario/parse.js";
 import {
   createSliderTrack,
   findNearestStop,
@@ -39,7 +40,7 @@ interface SliderOptions {
   /** Called with each new value, or `undefined` to restore the default. Returns an error message, or "" on success. */
   readonly onInput: (value: number | undefined, isDragging?: boolean) => string;
   /** Called when the user presses Enter in the number box, or leaves it after typing. */
-  readonly onTyped: () => void;
+  readonly onTyped: (count: number | undefined) => void;
   readonly onGrab: () => void;
   readonly onRelease: () => void;
   /** What to show below the track instead of the next change in design. */
@@ -58,7 +59,10 @@ export function createFleetSizeSlider(key: "clusters" | "machines", options: Sli
   let isMoving = false;
 
   const box = createValidatedTextBox(field, (value) => options.onInput(value as number | undefined));
-  box.control.addEventListener("change", options.onTyped);
+  box.control.addEventListener("change", () => {
+    const parsed = parseFieldText(field, box.control.value, "box");
+    options.onTyped("value" in parsed ? (parsed.value as number) : undefined);
+  });
   box.control.id = getFieldElementId(field);
   box.control.ariaLabel = field.label;
 

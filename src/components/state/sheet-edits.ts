@@ -18,7 +18,7 @@ export const hasSameCells = (a: ScenarioInput, b: ScenarioInput): boolean =>
 export function fileEdit(before: Plans, edited: ScenarioInput, context: SheetContext, kind: EditKind = {}): Plans {
   if (!before.sheet) return {value: edited, sheet: undefined};
 
-  const isRename = listNewNames(before.value, edited).length > 0;
+  const isRename = listNewNames(before.value, edited, context.catalog).length > 0;
   const renames = isRename ? listRenames(before.value, edited).map(([from, to]) => [from.name, to.name] as const) : [];
   const sheet = editSheet(before.sheet, edited, context, {...kind, renames});
   const {input, problem} = applyOption(sheet);

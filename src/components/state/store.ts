@@ -198,7 +198,8 @@ export class ScenarioStore {
     if (!edited) return;
 
     const isLookedUp = (name: string) => Number(edited.regions?.length) > 1 && needsLookup(name, this.catalog);
-    if (!this.#locator && listNewNames(this.value, edited).some(isLookedUp)) this.#beforeRename ??= this.#state;
+    if (!this.#locator && listNewNames(this.value, edited, this.catalog).some(isLookedUp))
+      this.#beforeRename ??= this.#state;
     const {value, baseline} = this.#applySetup(this.#state, edited);
     const kept = choice && keepValues(this.#state.kept, choice, changes, this.value, value);
     this.#editPlan({value, ...(baseline && {baseline}), ...(kept && {kept})}, message);
@@ -423,7 +424,7 @@ export class ScenarioStore {
 
   /** Completes an edit that renames regions or enters hardware. It returns a baseline only if the edit changes that. */
   #applySetup(before: Workbook, edited: ScenarioInput): {value: ScenarioInput; baseline?: ScenarioInput} {
-    const names = listNewNames(before.value, edited);
+    const names = listNewNames(before.value, edited, this.catalog);
     const kept = names.length > 0 && keepPlaces(before.value, edited, this.catalog);
     const placed = kept ? this.#check(this.#locator?.move(kept, names) ?? kept).input : edited;
     // A new name that is somewhere else changes the round trips, which a shared failover was chosen for.
@@ -448,7 +449,11 @@ export class ScenarioStore {
       ...this.#mix.resize(current, changes)
     };
     const edited = next as ScenarioInput;
-    if (!("placement" in changes) && endsSharing(current, edited) && !listNewNames(current, edited).length)
+    if (
+      !("placement" in changes) &&
+      endsSharing(current, edited) &&
+      !listNewNames(current, edited, this.catalog).length
+    )
       next.placement = undefined;
     if (!next.profileGrowth?.length) return next;
 

@@ -49,8 +49,11 @@ export function locateRows(
 ): FleetLocation {
   const {scenario = {}, keepsRegions, resizesPlan} = options;
   const placements = clusters.map(readPlacement).filter(({region}) => region);
-  const isAllManaged = clusters.every((cluster) => cluster.row.isManaged && readPlacement(cluster).provider);
-  if (!placements.length && isAllManaged && selectsProvider(options)) {
+  const isExported = table.has("growth") && table.has("largestWorkers");
+  const namesProviders = clusters.every(
+    (cluster) => (isExported || cluster.row.isManaged) && readPlacement(cluster).provider
+  );
+  if (!placements.length && namesProviders && selectsProvider(options)) {
     const {settings = {}, regionOf} = detectLocation(clusters, false);
     const isSet = !settings.regions && settings.provider === scenario.provider;
     const notes = isSet ? [] : describeProviders(clusters, settings, scenario, tables);
@@ -63,7 +66,6 @@ export function locateRows(
   const isStated = isChosen || table.has("growth") || table.has("provider") || scenario.provider !== undefined;
   const applies = isStated || !resizesPlan || !hasSavedFleet(scenario);
   // An exported fleet table starts with its home, and omits the regions that have no rows of their own.
-  const isExported = table.has("growth") && table.has("largestWorkers");
   const keeps = {
     keepsOthers: placements.length < clusters.length || isExported,
     keepsOrder: isExported || scenario.placement === "balanced"

@@ -5,6 +5,7 @@ import {quoteForMessage} from "../../lib/common/text/parse.js";
 import type {ClusterProfile} from "../../lib/inputs/scenario/field-kinds.js";
 import {type ScenarioInput, scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import {listRowChanges} from "../../lib/inputs/scenario/fleet/describe-edits.js";
+import {parseFleetGrowth, resetFleetGrowth} from "../../lib/inputs/scenario/fleet/fleet-growth.js";
 import {PROFILE_GROWTH_REQUIREMENT, parseProfileGrowth} from "../../lib/inputs/scenario/fleet/profile-growth.js";
 import {hasRegionalProfiles, withRegion, withWorkers} from "../../lib/inputs/scenario/fleet/profiles.js";
 import {parseLocations} from "../../lib/inputs/scenario/locations.js";
@@ -226,6 +227,7 @@ function convertParts(
     ...(spread && {regions: spread.regions}),
     ...(changesType && {hostedControlPlanes: type}),
     ...addLocations(sites.locations, location.settings, scenario),
+    ...readFleetGrowth(nonEmpty, layout.columns, scenario),
     ...later.settings,
     ...remembered.settings
   };
@@ -284,6 +286,26 @@ function toClusterEntry(
   const odd = withOddControlPlane(profile);
   const sized = withRegion(withWorkers(odd, odd.workers, largest), region);
   return {...sized, name: cleanName(profile.name), group: cleanName(row.cell("group")), growth};
+}
+
+/** Reads the fleet's growth from an exported table, in which every row repeats it. */
+function readFleetGrowth(
+  clusters: readonly ImportedClusterProfile[],
+  columns: readonly ColumnToFieldMapping[],
+  scenario: ScenarioInput
+): ScenarioInput | undefined {
+  const read = (row: ParsedInventoryRow) => unescapeFormula(row.cell("fleetGrowth"));
+  const [first, ...others] = clusters.map(({row}) => row).filter(read);
+  if (!first) return undefined;
+
+  const column = columns.find(({field}) => field === "fleetGrowth") as ColumnToFieldMapping;
+  const growth = parseFleetGrowth(read(first));
+  if (!growth)
+    throw new CellError(first, column, `must be ${PROFILE_GROWTH_REQUIREMENT}, got ${quoteForMessage(read(first))}`);
+  const other = others.find((row) => read(row) !== read(first));
+  if (other)
+    throw new CellError(other, column, `must be ${quoteForMessage(read(first))} as in the rows above, or empty`);
+  return {...resetFleetGrowth(scenario), ...growth};
 }
 
 /** Removes commas and colons, which are separators in a link. */

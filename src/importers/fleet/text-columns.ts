@@ -26,6 +26,11 @@ export function assignTexts(
   options: InventoryImportOptions
 ): void {
   const {scenario = {}} = options;
+  if (set.find("largestWorkers") && !set.find("fleetGrowth"))
+    set.assign(
+      "fleetGrowth",
+      set.all.find(({heading}) => heading.toLowerCase() === "fleet growth")
+    );
   assignFilters(set, tables);
   set.assign("status", ...set.listTexts().filter((column) => holdsStatus(column, set)));
   if (!set.find("provider")) set.assign("provider", findProvider(set, options));

@@ -94,6 +94,7 @@ export const inventoryFieldsByFileKind: Readonly<
     country: {label: "Country", type: "text"},
     group: {label: "Group", type: "text"},
     growth: {label: "Growth", type: "text"},
+    fleetGrowth: {label: "Fleet growth", type: "text"},
     target: {label: "Growth target", type: "text", isRepeatable: true},
     largestWorkers: {label: "Workers in the largest cluster"},
     share: {label: "Region share"},

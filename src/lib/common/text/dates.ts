@@ -172,6 +172,12 @@ function parseNamedDate(text: string): string | undefined {
   return first.length === 4 || tokens.at(-1) === first ? buildIsoDate(first, `${month}`) : undefined; // 24-Oct has no year
 }
 
+/** Counts the months that follow the first in a quarter or a half year, such as Q4 2028. Other dates have none. */
+export function countLaterMonthsOfPeriod(text: string): number {
+  const [word = ""] = text.toLowerCase().match(/\p{L}+/u) ?? [];
+  return QUARTER.test(word) ? 2 : word === "h" ? 5 : 0;
+}
+
 /** Returns the first month of a quarter. The arguments are the one-digit quarter and the year, in either order. */
 function parseQuarter(first: string, second: string): string | undefined {
   const [quarter, year] = first.length === 1 ? [first, second] : [second, first];

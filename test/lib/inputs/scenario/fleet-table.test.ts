@@ -8,8 +8,9 @@ import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js"
 import {validateScenario} from "../../../../src/lib/inputs/scenario/file.js";
 import {addRow, pasteCells} from "../../../../src/lib/inputs/scenario/fleet/edit-cells.js";
 import type {FleetColumn, RowScope} from "../../../../src/lib/inputs/scenario/fleet/table.js";
-import {describeShrinkingRows, listTableRows, sumRows} from "../../../../src/lib/inputs/scenario/fleet/table.js";
+import {listTableRows, sumRows} from "../../../../src/lib/inputs/scenario/fleet/table.js";
 import {editFleet, saveRows} from "../../../../src/lib/inputs/scenario/fleet/table-changes.js";
+import {describeOvertakenTargets} from "../../../../src/lib/inputs/scenario/fleet/target-warnings.js";
 import type {ScenarioChanges} from "../../../../src/lib/inputs/scenario/forms/form.js";
 import {countRegionClusters, setClusters} from "../../../../src/lib/inputs/scenario/forms/region-edits.js";
 import {formatScenarioQuery} from "../../../../src/lib/inputs/scenario/link.js";
@@ -65,10 +66,22 @@ describe("a subtotal", () => {
       ...fleetOf("a:120:3:0@East", "b:100:3:1@East", "a:50:3:0@West"),
       profileGrowth: ["a@East:220", "b:300"]
     };
-    const describeRows = (scenario: ScenarioInput) => describeShrinkingRows(listTableRows(complete(scenario)));
+    const describeRows = (scenario: ScenarioInput) => describeOvertakenTargets(complete(scenario), "2027-01-08");
     expect(describeRows(input)).toBe("");
     expect(describeRows(edit(input, {region: "East"}, "clusters", "x2"))).toContain(
       "shrink a in East from 240 to 220."
+    );
+  });
+
+  test("names the targets whose month is over", () => {
+    const input = {
+      ...fleetOf("a:120:3:0", "b:100:3:1"),
+      profileGrowth: ["a:220 by 2026-12", "b:300 by 2027-01"],
+      to: 520,
+      targetDate: "2026-06-01"
+    };
+    expect(describeOvertakenTargets(input, "2027-01-08")).toContain(
+      "has passed for the fleet (June 2026) and a (December 2026),"
     );
   });
 

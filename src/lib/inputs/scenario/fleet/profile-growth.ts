@@ -1,7 +1,7 @@
 // Parses and formats the growth of individual cluster profiles, such as "store:2500 by 2028-12", "edge:30%" or "dc:none".
 
 import {memoize} from "../../../common/engine/memoize.js";
-import {formatMonthAndYear, parsePartialDate} from "../../../common/text/dates.js";
+import {countLaterMonthsOfPeriod, formatMonthAndYear, parsePartialDate} from "../../../common/text/dates.js";
 import {formatNumber, upperFirst} from "../../../common/text/format.js";
 import {parseLocalizedNumber} from "../../../common/text/numbers.js";
 import {quoteForMessage} from "../../../common/text/parse.js";
@@ -38,10 +38,11 @@ export function parseProfileGrowth(text: string): ProfileGrowth | undefined {
   return by ? {target: parsed.value, by} : undefined;
 }
 
-/** A year alone could mean its start or its end, so it is not a month. */
+/** A target for a quarter is due at its end. A year alone could mean its start or its end, so it is not a month. */
 function parseMonth(text: string): string | undefined {
   const parsed = parsePartialDate(text, {months: true});
-  return "date" in parsed ? /^\d{4}-\d\d/.exec(parsed.date)?.[0] : undefined;
+  const [year, month] = "date" in parsed ? parsed.date.split("-") : [];
+  return month && `${year}-${String(Number(month) + countLaterMonthsOfPeriod(text)).padStart(2, "0")}`;
 }
 
 export function formatProfileGrowth(growth: ProfileGrowth): string {

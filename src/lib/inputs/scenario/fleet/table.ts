@@ -2,15 +2,15 @@
 
 import {groups} from "d3-array";
 import {apportionByWeight} from "../../../common/engine/apportion.js";
-import {formatList, formatNumber, formatUpToTenDecimals} from "../../../common/text/format.js";
+import {formatUpToTenDecimals} from "../../../common/text/format.js";
 import type {Region} from "../field-kinds.js";
 import type {FieldKey, Scenario} from "../fields.js";
 import {sumClustersAndMachinesInProfiles} from "../parse.js";
 import {describeProfileGrowth} from "./profile-growth.js";
 import type {Totals} from "./profiles.js";
-import {describeAverage, getLargestWorkers, mergeProfiles, nameProfile, withRegion} from "./profiles.js";
+import {describeAverage, getLargestWorkers, mergeProfiles, withRegion} from "./profiles.js";
 import type {FleetRow} from "./rows.js";
-import {findFinalSize, placeRows, sortByRegion, spreadRows, sumGrowth, toRows} from "./rows.js";
+import {placeRows, sortByRegion, spreadRows, sumGrowth, toRows} from "./rows.js";
 
 export interface TableRow extends FleetRow {
   /** The row's name before an edit, by which environments know it. */
@@ -91,15 +91,6 @@ export function sumRows(rows: readonly TableRow[]): Record<FleetColumn, string |
     largestWorkers: merged ? getLargestWorkers(merged) : "",
     machineDeployments: merged?.machineDeployments ?? ""
   };
-}
-
-/** Names the rows whose growth target is below their size, or returns "". A resize can pass a target unnoticed. */
-export function describeShrinkingRows(rows: readonly TableRow[]): string {
-  const phrases = rows.flatMap((row) => {
-    const size = findFinalSize(row) ?? row.clusters;
-    return size < row.clusters ? `${nameProfile(row)} from ${formatNumber(row.clusters)} to ${formatNumber(size)}` : [];
-  });
-  return phrases.length ? `The growth targets shrink ${formatList(phrases)}.` : "";
 }
 
 /** Formats a count or a mean with at most two decimals. */
