@@ -1,6 +1,7 @@
 // Loads the price book of a command, with the user's price file, and warns about implausible prices.
 
 import type {InventoryImportOptions} from "../importers/table/list.js";
+import {getDisplayCurrency} from "../lib/common/text/currency.js";
 import type {DecodedTableText} from "../lib/common/text/files.js";
 import {formatList, truncateErrorMessageList} from "../lib/common/text/format.js";
 import type {PriceBook, PriceBookId} from "../lib/inputs/catalog/price-books.js";
@@ -35,7 +36,7 @@ export async function loadBook(
   if (confirmed.includes("all") || (book === builtIn && !input.prices && !input.server)) return book;
 
   const suspicious = new Map(findSuspiciousPrices(book, input.prices ?? {}, builtIn));
-  const quote = describeSuspiciousQuote(convertLocalPrices(input).server ?? [], builtIn);
+  const quote = describeSuspiciousQuote(convertLocalPrices(input).server ?? [], builtIn, getDisplayCurrency(input));
   if (quote) suspicious.set("server", quote);
 
   const warnings = [...suspicious].flatMap(([price, warning]) =>

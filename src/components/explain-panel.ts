@@ -4,9 +4,10 @@ import {groups} from "d3-array";
 import {html} from "htl";
 import {explainPlanOrBomNumberAtPath} from "../lib/analyses/bom/explain.js";
 import {explainPlanValueInAnyLayout} from "../lib/analyses/designs/candidates/explain.js";
+import {formatExplainedValue, formatSubstituted, namePlace} from "../lib/analyses/explain/display.js";
 import {describeEffect} from "../lib/analyses/explain/effects.js";
 import {explainJsonPath, isKeyFigurePath} from "../lib/analyses/growth/json-paths.js";
-import {convertDollarAmountsInText, getDisplayCurrency} from "../lib/common/text/currency.js";
+import {type Currency, convertDollarAmountsInText, getDisplayCurrency} from "../lib/common/text/currency.js";
 import {formatQuantity, formatUpToTenDecimals, upperFirst} from "../lib/common/text/format.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {findFieldKey, scenarioFields} from "../lib/inputs/scenario/fields.js";
@@ -104,9 +105,8 @@ function render(): void {
       ? explainJsonPath(registered.plan, registered.catalog, activePath, getTodayIsoDate(), explainBom)
       : explainBom(registered.plan, registered.catalog, activePath);
     const currency = getDisplayCurrency(registered.plan.inputs);
-    const inUsd = formatQuantity(explanation.value, explanation.unit);
-    const converted = convertDollarAmountsInText(inUsd, currency);
-    const conversion = `Prices are in USD: ${inUsd} at ${formatUpToTenDecimals(currency.rate)} ${currency.code} per USD.`;
+    const converted = formatExplainedValue(explanation, currency);
+    const conversion = `Prices are converted at ${formatUpToTenDecimals(currency.rate)} ${currency.code} per USD.`;
     const effect = convertDollarAmountsInText(
       describeEffect(activePath, registered.plan.ordered, registered.catalog),
       currency
@@ -114,7 +114,7 @@ function render(): void {
 
     title.textContent = `Why ${converted}?`;
     tree.replaceChildren(
-      converted === inUsd ? "" : html`<p class="aside">${conversion}</p>`,
+      converted === formatQuantity(explanation.value, explanation.unit) ? "" : html`<p class="aside">${conversion}</p>`,
       effect && html`<p class="aside">${effect}</p>`,
       html`<ul>${renderEntry(explanation, registered.catalog, 0)}</ul>`,
       renderUnderlyingParameters(explanation, registered.catalog),
@@ -168,14 +168,19 @@ function renderEntry(
   count = 1,
   parentPath = ""
 ): HTMLElement {
-  const {place, label, value, unit, terms, substituted, formula} = explanation;
+  const {place, label, terms, formula} = explanation;
+  const {plan} = registeredPlans.get(activePlanName) ?? {};
+  const currency = getDisplayCurrency(plan?.inputs ?? {});
+  const substituted = formatSubstituted(explanation, currency);
   const [onlyTerm] = /^[\d.]+$/.test(substituted ?? "") ? (terms ?? []) : [];
   // Skip a sum of one term, which adds no information and would hide that term's formula.
   if (onlyTerm?.terms) return renderEntry(onlyTerm, catalog, level, count, parentPath);
 
-  const locationPrefix = place ? `${place}${count > 1 ? ` and ${count - 1} more` : ""}: ` : "";
-  const head = html`<span>${locationPrefix}${label} <b>${formatQuantity(value, unit)}</b></span>`;
-  if (!terms) return html`<li>${head} ${renderOrigin(explanation, catalog)}${renderEditor(explanation, catalog)}</li>`;
+  const name = place && plan ? namePlace(place, plan.ordered) : place;
+  const locationPrefix = name ? `${name}${count > 1 ? ` and ${count - 1} more` : ""}: ` : "";
+  const head = html`<span>${locationPrefix}${label} <b>${formatExplainedValue(explanation, currency)}</b></span>`;
+  if (!terms)
+    return html`<li>${head} ${renderOrigin(explanation, catalog, currency)}${renderEditor(explanation, catalog)}</li>`;
 
   const path = `${parentPath}/${place}:${label}`;
   const isExpanded = expandedEntries.get(path) ?? level < OPEN_LEVELS;
@@ -223,9 +228,13 @@ const kindNames: Readonly<Record<string, string>> = {
  * Renders where a value in a formula comes from: the user's override, a scenario setting or a cited source. A citation
  * includes its date and evidence.
  */
-function renderOrigin({field, source = "", section, ...facts}: Explanation, {sources}: Catalog): HTMLElement {
+function renderOrigin(
+  {field, source = "", section, ...facts}: Explanation,
+  {sources}: Catalog,
+  currency: Currency
+): HTMLElement {
   if (facts.defaultValue !== undefined)
-    return html`<span class="origin"><b>Your value.</b> The default is ${formatQuantity(facts.defaultValue, facts.unit, formatUpToTenDecimals)}.</span>`;
+    return html`<span class="origin"><b>Your value.</b> The default is ${formatExplainedValue({value: facts.defaultValue, unit: facts.unit}, currency, formatUpToTenDecimals)}.</span>`;
 
   if (field) {
     const key = findFieldKey(field);

@@ -1,9 +1,10 @@
 import type {Locator, Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
-import {TYPING_PAUSE_MS} from "../../src/components/text-box.js";
 import {clickInRail, enter, openAll, openDrawer, openPools, paths, settingsInAddress, visit} from "./browser.js";
 import {waitForCurrentResults} from "./rendering.js";
 
+/** A box applies its text after this pause. */
+const TYPING_PAUSE_MS = 500;
 const PLAN = "clusters=150&machines=3300&provider=vsphere&hosts=new&centraliseMetrics=true&budget=250000";
 const currencies = {dollars: "", euros: "&currency=EUR:0.92"};
 

@@ -125,7 +125,7 @@ export function renderServerPriceInput(
 ): HTMLElement {
   const {name, usd} = getServerSpec(plan.scenario.server);
   const {cores, memoryGiB, diskTB} = purchase.servers;
-  const warning = catalog.prices && describeSuspiciousQuote(plan.scenario.server, catalog.prices);
+  const warning = catalog.prices && describeSuspiciousQuote(plan.scenario.server, catalog.prices, currency);
   const message = el("small", {class: "message", role: "alert"}, warning && `${warning}.`);
   const input = el("input", {
     type: "text",

@@ -64,6 +64,8 @@ const columnDescriptions: Readonly<Record<string, {label: string; unit: string}>
   objectKB: {label: "object size", unit: "kB"},
   meanKB: {label: "average object size", unit: "kB"},
   crds: {label: "CRDs", unit: ""},
+  above: {label: "tier start", unit: ""},
+  upTo: {label: "tier end", unit: ""},
   watchers: {label: "watches per cluster", unit: ""},
   volumes: {label: "volumes", unit: "volumes"},
   surgePercent: {label: "pod surge during upgrades", unit: "%"},

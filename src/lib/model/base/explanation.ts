@@ -134,7 +134,7 @@ export function getExplanationFormula(explanation: Explanation): Formula | undef
 }
 
 /** Formats an operand with six significant digits, in parentheses if it is negative. */
-function formatOperand(value: number): string {
+export function formatOperand(value: number): string {
   const text = String(Number(value.toPrecision(6)));
   return value < 0 ? `(${text})` : text;
 }

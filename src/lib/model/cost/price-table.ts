@@ -1,5 +1,6 @@
 // Builds and filters the entries of the price table, and flags prices that are probably typos.
 
+import type {Currency} from "../../common/text/currency.js";
 import {formatNumber, formatUpToTenDecimals} from "../../common/text/format.js";
 import {findRowById} from "../../inputs/catalog/lookup.js";
 import {isPriceStale, type PriceBook} from "../../inputs/catalog/price-books.js";
@@ -108,10 +109,21 @@ export function describeSuspiciousPrice(
 }
 
 /** Returns a warning if the price in the `server` setting is far from that of the price book's default server. */
-export function describeSuspiciousQuote(server: readonly string[], {host}: PriceBook): string | undefined {
-  const {usd = 0} = getServerSpec(server);
+export function describeSuspiciousQuote(
+  server: readonly string[],
+  {host}: PriceBook,
+  {code, rate}: Currency
+): string | undefined {
+  const {usd} = getServerSpec(server);
+  if (usd === 0) return "Server quote: at a price of 0, the TCO leaves out the servers";
+
   const known = host.find(({id}) => id === "onprem/server-usd")?.likely ?? 0;
-  return describeSuspiciousPrice({what: "Server quote", where: "", usd: known, unit: "USD"}, usd, "a typical server's");
+  const convert = (amount = 0) => Number((amount * rate).toFixed(2));
+  return describeSuspiciousPrice(
+    {what: "Server quote", where: "", usd: convert(known), unit: code},
+    convert(usd),
+    "a typical server's"
+  );
 }
 
 /** Returns a warning, by price ID, for each custom or overridden price that is far from the built-in price. */
