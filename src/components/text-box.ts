@@ -41,6 +41,8 @@ export function createValidatedTextBox(
   let timer: NodeJS.Timeout | undefined;
   let isTyping = false;
   let current = "";
+  /** The values that applied while typing. A result that arrives late for one must not replace refused text. */
+  const previewed = new Set<string>();
   let endPreview: ((isAccepted: boolean) => void) | undefined;
 
   function showError(text: string, isInvalid = Boolean(text)): void {
@@ -56,8 +58,10 @@ export function createValidatedTextBox(
   }
 
   function applyFinal(): void {
+    // A box can show an automatic value, which typing it again must not fix in place.
+    const isUnchanged = control.value.trim() === current;
     applyText();
-    endPreview?.(control.ariaInvalid !== "true");
+    endPreview?.(control.ariaInvalid !== "true" && !isUnchanged);
     endPreview = undefined;
   }
 
@@ -88,7 +92,9 @@ export function createValidatedTextBox(
   control.addEventListener("blur", () => isTyping && applyFinal());
 
   function write(text: string): void {
-    if (isTyping || (control.ariaInvalid === "true" && text === current)) return;
+    if (isTyping) previewed.add(text);
+    if (isTyping || (control.ariaInvalid === "true" && (text === current || previewed.has(text)))) return;
+    previewed.clear();
     current = text;
     control.value = text;
     showError("");

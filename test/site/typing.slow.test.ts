@@ -17,7 +17,8 @@ async function retype(box: Locator, text: string): Promise<void> {
 /** Types each box's value back into it, and then each numeric placeholder. Returns the faults and the boxes tried. */
 async function echoBoxes(page: Page, within: string): Promise<{faults: string[]; count: number}> {
   const faults: string[] = [];
-  const boxes = page.locator(`${within} input[type=text]:visible:enabled:not([readonly])`);
+  const boxes = page.locator(`input[type=text]:visible:enabled:not([readonly])${within}`);
+  const readSettings = () => Object.entries(settingsInAddress(page)).sort().join(" ");
   const describeBox = (box: Locator) =>
     box.evaluate((input: HTMLInputElement) => ({
       name: input.ariaLabel ?? input.labels?.[0]?.textContent ?? input.id,
@@ -34,11 +35,11 @@ async function echoBoxes(page: Page, within: string): Promise<{faults: string[];
       if (key === "value" ? !text : value || !/^\W*\d[\d,.]*%?$/.test(text)) continue;
 
       count++;
-      const before = JSON.stringify(settingsInAddress(page));
+      const before = readSettings();
       await retype(box, text);
       await waitForCurrentResults(page);
       if (index < (await boxes.count()) && (await describeBox(box)).isRefused) faults.push(`${name} refuses ${text}`);
-      const after = JSON.stringify(settingsInAddress(page));
+      const after = readSettings();
       if (key === "value" && after !== before) faults.push(`${name} changes the plan at ${text}: ${after}`);
     }
   return {faults, count};
@@ -52,7 +53,7 @@ describe.each(Object.entries(currencies))("a box in %s accepts what it shows", (
       const {page} = await visit(`${path}?${PLAN}${currency}`);
       await openAll(page, "#observablehq-main details:has(input[type=text])");
       if (await page.locator(".pool-name").count()) await openPools(page);
-      const found = await echoBoxes(page, "#observablehq-main");
+      const found = await echoBoxes(page, ":not(.rail *)");
       faults.push(...found.faults.map((fault) => `${path}: ${fault}`));
       count += found.count;
       await page.close();
@@ -65,7 +66,7 @@ describe.each(Object.entries(currencies))("a box in %s accepts what it shows", (
     const {page} = await visit(`pages/limits?${PLAN}${currency}`);
     await openDrawer(page);
     await openAll(page, ".drawer details");
-    const {faults, count} = await echoBoxes(page, ".rail");
+    const {faults, count} = await echoBoxes(page, ":is(.rail *)");
     expect(faults).toEqual([]);
     expect(count).toBeGreaterThan(20);
   });

@@ -81,7 +81,7 @@ export function createFactRow(id: FactId, store: ScenarioStore): FactRow {
   function setEditing(value: boolean): void {
     if (value === isEditing) return;
     isEditing = value;
-    show(context);
+    show(getCurrent());
   }
   element.addEventListener("input", () => setEditing(isEditing || isOpen));
   element.addEventListener("focusout", ({relatedTarget}) => {
