@@ -11,7 +11,7 @@ const PIPE_BYTES = 65_536;
 /** A small fleet whose plan is long. */
 const fleet = ["--clusters=300", "--layout=multi", "--management-clusters=9"];
 const commands: readonly (readonly string[])[] = [
-  ["plan", ...fleet],
+  ["plan", "--format=json", "--details", ...fleet],
   ["explain", "totals.vcpu.plan", "--depth=20", ...fleet],
   ["risk", "--draws=100", ...fleet],
   ["grow", "--horizon=48"],

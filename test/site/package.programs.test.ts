@@ -16,6 +16,7 @@ import {pathToFileURL} from "node:url";
 import {sum} from "d3-array";
 import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import {plan} from "../../src/lib/model/plan/plan.js";
+import {plan as planWithLibrary} from "../../src/library.js";
 import {fioFile, fioJob} from "../operations/health-check/fio-results.js";
 import {catalog} from "../support/library.js";
 import {aws} from "../support/priced.js";
@@ -124,8 +125,8 @@ describe("the npm package", () => {
       cwd: other,
       stdio: "pipe"
     });
-    const {totals} = plan({clusters: 300}, catalog);
-    expect([...totalsIn(empty), ...totalsIn(other)]).toEqual([totals, totals, totals, totals]);
+    const {summary} = planWithLibrary({clusters: 300});
+    expect([...totalsIn(empty), ...totalsIn(other)]).toEqual([summary, summary, summary, summary]);
     expect(readdirSync(join(other, "node_modules/headroom/dist"))).toContain("index.html");
   }, 900_000);
 
@@ -340,7 +341,9 @@ describe("the npm package", () => {
     const run = step.run.replaceAll("/tmp/headroom", join(folder, "headroom"));
     expect(await runStep({...step, run}, repository)).toEqual({
       status: 0,
-      said: expect.stringMatching(/^(headroom: .* saved by an earlier release.*\s*)+$/)
+      said: expect.stringMatching(
+        /^(headroom: .* This plan (was saved by an earlier release|recorded no result).*\s*)+$/
+      )
     });
     expect(asked.at(-1)).toBe("PUT /projects/5/merge_requests/9/notes/2");
     close();

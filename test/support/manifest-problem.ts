@@ -53,7 +53,7 @@ export function manifestProblem(document: unknown): string | undefined {
   if (!isManifest(document)) return nameReferenceProblem(document);
   const {apiVersion, kind} = document;
   const Model = models.get(`${apiVersion} ${kind}`);
-  if (Model) return validateWithModel(Model, document);
+  if (Model) return validateWithModel(Model, withClaimKind(document));
   if (apiVersion.startsWith("clusterctl.")) return componentProblem(document);
   return /(^|\.)(cluster\.x-k8s|velero|cert-manager|coreos)\.(io|com)\//.test(apiVersion)
     ? crdProblem(document)
@@ -62,6 +62,16 @@ export function manifestProblem(document: unknown): string | undefined {
 
 function isManifest(document: unknown): document is Manifest {
   return typeof document === "object" && document !== null && "apiVersion" in document && "kind" in document;
+}
+
+/** The library takes a Prometheus volume claim template for a resource. The real CRD requires no kind there. */
+function withClaimKind(document: Manifest & {spec?: {storage?: {volumeClaimTemplate?: object}}}): Manifest {
+  const copy = structuredClone(document);
+  Object.assign(copy.spec?.storage?.volumeClaimTemplate ?? {}, {
+    apiVersion: document.apiVersion,
+    kind: "EmbeddedPersistentVolumeClaim"
+  });
+  return copy;
 }
 
 function validateWithModel(Model: Model, document: Manifest): string | undefined {
