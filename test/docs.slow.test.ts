@@ -155,7 +155,7 @@ describe("the manual's examples", () => {
       "user-guide",
       guideFleet,
       /need 1 management cluster.* (\$\S+) Purchase of 4 /,
-      "four servers in Frankfurt, which cost #."
+      "in Frankfurt, on four servers, which cost #."
     ],
     ["user-guide", guideFleet, /growth to (\d+) clusters/, "to # clusters"],
     ["user-guide", withEvent, /(\$\S+) Purchase of 4 /, "more memory and cost #."],

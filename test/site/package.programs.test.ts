@@ -18,7 +18,6 @@ import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import {plan} from "../../src/lib/model/plan/plan.js";
 import {plan as planWithLibrary} from "../../src/library.js";
 import {fioFile, fioJob} from "../operations/health-check/fio-results.js";
-import {catalog} from "../support/library.js";
 import {aws} from "../support/priced.js";
 import {formatVectorPlan, VECTOR_DATE, vectors, withoutVersion} from "../support/vectors.js";
 import {readHeadline, visit} from "./browser.js";
