@@ -10,7 +10,8 @@ import {generateScenarios} from "./diff/scenarios.js";
 const FORECAST = "grow --format json";
 
 const exportCommands = [
-  ...["json", "csv", "bom", "order", "storage", "network"].map((format) => `plan --format ${format}`),
+  "plan --format json",
+  ...["bom", "purchases", "storage", "network"].map((table) => `bom --table ${table} --format csv`),
   ...["months", "schedule", "purchases", "payments"].map((rows) => `grow --rows ${rows}`)
 ];
 

@@ -56,6 +56,7 @@ async function main(args: readonly string[]): Promise<void> {
     loadPlaces: loadBuiltInPlaces,
     priceList: async (cloud) => (await import("./system/price-lists.js")).cloudPricingApiClients[cloud],
     loadHealthCheckTables: () => loadBuiltInHealthCheckTables(catalog),
+    loadEtcdDiskLatency: () => tables.reference.etcdDiskLatency,
     loadOperationsTables: () => tables.operations,
     loadConfigTables: () => loadBuiltInConfigTables(tables),
     readFolder: (directory) => readConfigFolder(resolveUserPath(directory)),

@@ -1,4 +1,3 @@
-import {csvParse} from "d3";
 import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {explain} from "../src/lib/analyses/explain/explain.js";
@@ -8,9 +7,7 @@ import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
 import type {Explanation} from "../src/lib/model/base/explanation.js";
 import {withoutOrder} from "../src/lib/model/plan/bom-plan.js";
 import {type Plan, plan} from "../src/lib/model/plan/plan.js";
-import {splitBomUsageIntoCapiAndPlatform} from "../src/lib/model/plan/roll-up.js";
 import {listNotices} from "../src/lib/notices/plan-notices.js";
-import {formatDetailedBomCsv} from "../src/lib/outputs/released/detailed-bom-csv.js";
 import {catalog, reference} from "./support/library.js";
 import {scenario} from "./support/scenarios.js";
 import {tries} from "./support/tries.js";
@@ -183,24 +180,6 @@ describe("platform sizing", () => {
       }),
       {numRuns: tries(200)}
     );
-  });
-
-  test("allocates all Cluster API and platform usage to BOM lines", () => {
-    for (const input of [{}, {clusters: 1_000}, {platform: "acm"}, {basis: "larger"}] as const) {
-      const planned = planOf(input);
-      const carried = [...splitBomUsageIntoCapiAndPlatform(planned).values()];
-      for (const key of ["vcpu", "memoryGiB"] as const) {
-        const sum = carried.reduce((all, {clusterApi, platform}) => all + clusterApi[key] + platform[key], 0);
-        expect(sum).toBeCloseTo(sumUsage(listComponents(planned), key), 6);
-      }
-    }
-  });
-
-  test("separates platform and Cluster API vCPU in the BOM CSV", () => {
-    const [, workers] = csvParse(
-      formatDetailedBomCsv(withoutOrder(planOf({clusters: 1})), catalog, "").replace("\ufeff", "")
-    );
-    expect(Number(workers?.platform_vcpu)).toBeGreaterThan(10 * Number(workers?.cluster_api_vcpu));
   });
 
   test("traces a component's usage to its row in the data tables", () => {

@@ -12,7 +12,7 @@ const flags = `--clusters 300 --provider aws --today ${today}`;
 
 describe("the notebook API", () => {
   test("bom() has the rows of the BOM CSV, in USD whatever the display currency", async () => {
-    const csv = csvParse((await commandOutput(`plan --format bom ${flags}`)).slice(1));
+    const csv = csvParse((await commandOutput(`bom --format csv ${flags}`)).slice(1));
     expect(bom({...fleet, currency: {EUR: 0.5}}).map(({vcpu, monthlyUsd}) => [vcpu, monthlyUsd])).toEqual(
       csv.map((row) => [Number(row["Total vCPU"]), Number(row["Monthly (USD)"])])
     );

@@ -53,7 +53,7 @@ describe.each(releases)("every override ID in $file", ({released}) => {
 
 describe("an override whose table row was removed", () => {
   test("is ignored with a notice", async () => {
-    const command = "plan --centralize-metrics true --horizon 1 --format storage";
+    const command = "bom --centralize-metrics true --horizon 1 --table storage";
     const {output, said} = await commandLine(`${command} --set rule/thanos-max-stream-series=1000000`);
     expect(said).toEqual(["Override rule/thanos-max-stream-series is ignored: use rule/thanos-stream-series instead."]);
     expect(output).toBe((await commandLine(command)).output);

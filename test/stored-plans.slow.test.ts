@@ -77,7 +77,11 @@ describe.each(sampleCases(generateScenarios(), 80).map((scenario) => [JSON.strin
 
     test("fits the hardware of its own approval", async () => {
       const texts = {"plan.json": JSON.stringify(plan(scenario, options))};
-      const {over = ""} = await commandLine("plan --approved plan.json --fail-on hard --format csv", texts, options);
+      const {over = ""} = await commandLine(
+        "plan --approved plan.json --fail-on hard --format scenario",
+        texts,
+        options
+      );
       expect(over).not.toContain("approved:");
     });
   }

@@ -178,7 +178,7 @@ export function parseArguments(
 export const formatFlagName = (key: string): string => `--${modernizeLegacyFlagName(toFlagName(key))}`;
 
 /** The flags that do not affect the plan. */
-const OUTPUT_FLAGS = ["format", "out", "force", "details", "needed-by", "fail-on"];
+const OUTPUT_FLAGS = ["format", "out", "force", "details", "table", "needed-by", "fail-on"];
 
 /** Returns the command line that runs another command on the same inputs, or on the last of the compared scenarios. */
 export function formatRepeatedCommand(
@@ -389,10 +389,9 @@ function readFlag(flag: string, text: string, command: ParsedCommand): Partial<P
 /**
  * Lists the given flags that require a specific output format, each with that format. For example, --rows requires CSV.
  */
-function impliedFormats({name, format, neededBy, rows, details}: ParsedCommand): {flag: string; format: string}[] {
+function impliedFormats({name, format, rows, details}: ParsedCommand): {flag: string; format: string}[] {
   const isDetailedJson = name === "plan" && format === "json";
   return [
-    ...(neededBy ? [{flag: "--needed-by", format: "order"}] : []),
     ...(rows ? [{flag: "--rows", format: "csv"}] : []),
     ...(details && !isDetailedJson ? [{flag: "--details", format: "table"}] : [])
   ];
@@ -435,6 +434,8 @@ const firstGiven = <Key extends CliFlagKey>(command: ParsedCommand, ...keys: Key
 
 /** The check for missing and conflicting flags, by command name. Each returns an error message or undefined. */
 const conflictChecks: Readonly<Record<string, (command: ParsedCommand) => string | undefined>> = {
+  bom: ({neededBy, table = "purchases"}) =>
+    neededBy && table !== "purchases" ? "--needed-by requires --table purchases" : undefined,
   compare: ({importLast, lists}) =>
     importLast && !lists ? "--import-last requires a file or folder to import, as in --classes clusters" : undefined,
   config({out, check, diff, format}) {

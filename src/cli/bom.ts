@@ -3,16 +3,20 @@
 import {forecastGrowth} from "../lib/analyses/growth/forecast.js";
 import {joinParagraphs} from "../lib/common/text/format.js";
 import {preventLineBreaks, wrapText} from "../lib/common/text/terminal.js";
+import type {Plan} from "../lib/model/plan/plan.js";
 import {listWarnings} from "../lib/notices/plan-notices.js";
 import {describeProblemForLead} from "../lib/notices/summary.js";
 import {findDifferentFirstOrder, formatBomReport} from "../lib/outputs/bom-text.js";
 import {listFlags} from "../lib/outputs/flags-to-add.js";
 import {buildBomTable} from "../lib/outputs/tables/bom.js";
+import {buildNetworkTable} from "../lib/outputs/tables/network.js";
 import {buildPurchaseList} from "../lib/outputs/tables/purchases.js";
-import {buildStorageTable} from "../lib/outputs/tables/storage.js";
+import {buildStorageTable, type EtcdDiskCheck} from "../lib/outputs/tables/storage.js";
 import {formatTableCsv} from "../lib/outputs/tables/table.js";
 import {formatTableMarkdown, formatTableText} from "../lib/outputs/tables/text.js";
-import type {PartialCommandResult} from "./environment.js";
+import {describeDiskAcceptanceTest} from "../operations/health-check/disk-acceptance.js";
+import type {CliEnvironment, PartialCommandResult} from "./environment.js";
+import {checkBom} from "./fail-on.js";
 import {printIgnoredInputs} from "./ignored-inputs.js";
 import {loadScenarioAndPricedCatalog} from "./inputs.js";
 import type {CliInvocation} from "./invocation.js";
@@ -26,12 +30,16 @@ export async function runBomCommand(call: CliInvocation): Promise<PartialCommand
   const problem = describeProblemForLead(forecast.plan, catalog);
   if (problem) files.log(problem);
 
+  const {table: name = command.neededBy ? "purchases" : "bom", format, details, neededBy} = command;
+  const failures = command.failOn ? checkBom(forecast.bomPlan, catalog, call) : [];
+  const {opening, over} = reachVerdict(failures, call, command.failOn && (() => forecast));
+
   const builders = {
     bom: () => buildBomTable(forecast, today),
-    purchases: () => buildPurchaseList(forecast, files.loadOperationsTables().orders),
-    storage: () => buildStorageTable(forecast)
+    purchases: () => buildPurchaseList(forecast, files.loadOperationsTables().orders, neededBy),
+    storage: () => buildStorageTable(forecast, createDiskCheck(forecast.plan, files)),
+    network: () => buildNetworkTable(forecast)
   };
-  const {table: name = "bom", format, details} = command;
 
   // The purchase list has the first order, whatever --sized-for says.
   const differs = name !== "purchases" && findDifferentFirstOrder(forecast);
@@ -46,7 +54,7 @@ export async function runBomCommand(call: CliInvocation): Promise<PartialCommand
   if (format !== "table") {
     for (const note of priceNotes) files.log(note);
     if (differs) files.log(describeScope(flags));
-    return {output: (format === "csv" ? formatTableCsv : formatTableMarkdown)(builders[name]())};
+    return {output: (format === "csv" ? formatTableCsv : formatTableMarkdown)(builders[name]()), over};
   }
 
   const text = joinParagraphs(
@@ -56,5 +64,14 @@ export async function runBomCommand(call: CliInvocation): Promise<PartialCommand
     differs && wrapText(describeScope(preventLineBreaks(flags))),
     name === "bom" && !details && "Add --details for each node pool, with its disk targets and cost."
   );
-  return {output: `${reachVerdict([], call).opening}${text}\n`};
+  return {output: `${opening}${text}\n`, over};
+}
+
+function createDiskCheck({scenario: {etcdDiskMs}}: Plan, files: CliEnvironment): EtcdDiskCheck {
+  const {fioOptions} = files.loadHealthCheckTables();
+  return {
+    describeTest: (plan, line) => describeDiskAcceptanceTest(plan, fioOptions, line),
+    userDisk:
+      typeof etcdDiskMs === "number" ? {latencyMs: etcdDiskMs, measurements: files.loadEtcdDiskLatency()} : undefined
+  };
 }

@@ -6,6 +6,7 @@ import type {InventoryImportLookupTables} from "../importers/table/messages.js";
 import type {SweepFormat, SweepRunInputs} from "../lib/analyses/sweep/rows.js";
 import type {DecodedTableText} from "../lib/common/text/files.js";
 import type {TableParseOptions} from "../lib/common/text/tables.js";
+import type {EtcdDiskLatencyRow} from "../lib/inputs/catalog/etcd-disk-schema.js";
 import type {Place} from "../lib/inputs/catalog/place-schemas.js";
 import type {CloudWithPublicPriceList, PriceBook, PriceBookId} from "../lib/inputs/catalog/price-books.js";
 import type {OperationsTables} from "../lib/inputs/catalog/tables.js";
@@ -55,6 +56,8 @@ export interface CliEnvironment {
   readonly priceList: (cloud: CloudWithPublicPriceList) => Promise<PriceListClient>;
   /** Loads the queries, scripts and messages of the health check. */
   readonly loadHealthCheckTables: () => HealthCheckDefinitions;
+  /** Loads the measurements of etcd on slower disks. */
+  readonly loadEtcdDiskLatency: () => readonly EtcdDiskLatencyRow[];
   /** Serves the built site until the process exits, and returns its URL. */
   readonly serve: (options: ServeOptions) => Promise<string>;
   /** Copies the built site to a directory, which must be empty unless `force` is set. */

@@ -73,7 +73,7 @@ const choiceFlag =
   };
 
 const formats = {
-  plan: ["json", "csv", "table", "bom", "order", "storage", "network", "scenario"],
+  plan: ["json", "table", "scenario"],
   bom: ["table", "csv", "markdown"],
   compare: ["table", "json", "csv", "markdown"],
   designs: ["table", "json", "csv"],
@@ -144,8 +144,8 @@ export const cliFlagDefinitions = {
   format: {
     ...choiceFlag("FORMAT", formats)`Output format.`,
     helpByCommand: {
-      plan: `Output format. Use bom for a wide BOM, csv for a detailed BOM, or order for an order list. All three
-        are CSV files for scripts; "headroom bom" prints the tables for people. Use scenario for a short file of your settings, which --scenario reads.`
+      plan: `Output format. Use scenario for a short file of your settings, which --scenario reads. For CSV files, run
+        "headroom bom".`
     }
   },
   details: {
@@ -160,12 +160,12 @@ export const cliFlagDefinitions = {
   },
   depth: defineFlag(readDepth, "N", "explain")`
     Levels of operands to print, or all. Default: 2. JSON always has every level.`,
-  table: choiceFlag("NAME", {bom: ["bom", "purchases", "storage"]})`Table to print.`,
+  table: choiceFlag("NAME", {bom: ["bom", "purchases", "storage", "network"]})`Table to print.`,
   rows: choiceFlag("NAME", rowTables)`Table to export. Implies --format csv.`,
   importLast: switchFlag("compare")`
     Apply imported files, such as --classes, only to the last scenario. The others keep their own fleets.`,
   failOn: {
-    ...defineFlag(readFailOn, "LIST", "plan compare grow verify")`
+    ...defineFlag(readFailOn, "LIST", "plan bom compare grow verify")`
       Exit with status 3 if the plan meets any of these comma-separated conditions. ((conditions))`,
     helpByCommand: {
       compare: "Exit with status 3 if the last scenario meets any of these comma-separated conditions. ((conditions))",
@@ -176,12 +176,12 @@ export const cliFlagDefinitions = {
   },
   today: defineFlag(readFullDate, "DATE", "plan bom compare designs layouts explain risk grow sweep config verify")`
     Date to plan from, such as 2027-01-31. Hardware orders due before this date are marked late. Default: the current date.`,
-  neededBy: defineFlag(readFullDate, "DATE", "plan")`
-    Date by which the hardware must be delivered. Implies --format order. Default: the date in the order schedule.`,
+  neededBy: defineFlag(readFullDate, "DATE", "bom")`
+    Date by which the hardware must be delivered. Implies --table purchases. Default: the date in the order schedule.`,
   out: {
     ...textFlag("PATH", OUT_COMMANDS)`Output file. It must not exist unless you add --force.`,
     helpByCommand: {
-      plan: "Output file. It must not exist unless you add --force. Without --format, its extension selects the format, and .csv selects bom.",
+      plan: "Output file. It must not exist unless you add --force. Without --format, its extension selects the format.",
       config: "Output directory. It must be empty unless you add --force.",
       site: "Empty directory for the site, or a new .html file for one web page."
     }

@@ -173,7 +173,7 @@ const placeholders = {
     "quota: the plan exceeds --quota or a default provider quota. Quotas that cannot be checked are reported but do not cause a failure.",
     "requirements: in any month, the plan misses --survive, --rto-minutes, --max-blast-radius, --max-rtt-ms, --budget or --total-budget.",
     '"cost>50000": the amortized monthly cost exceeds $50,000.',
-    "In plan and compare, only requirements covers later months. The other conditions check the BOM. In grow, they check every month."
+    "In plan, bom and compare, only requirements covers later months. The other conditions check the BOM. In grow, they check every month."
   ].join("\n"),
   ranges: [
     "",

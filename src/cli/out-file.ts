@@ -10,7 +10,7 @@ export const printsSingleFile = (command: string): boolean => SINGLE_FILE_COMMAN
 /** The formats that a file extension stands for, in order of preference. */
 const formatsByExtension: Readonly<Record<string, readonly string[]>> = {
   json: ["json"],
-  csv: ["bom", "csv"],
+  csv: ["csv"],
   md: ["markdown"],
   txt: ["table", "text"]
 };

@@ -8,11 +8,10 @@ import {explainPlanValueInAnyLayout} from "../lib/analyses/designs/candidates/ex
 import {describeEffect} from "../lib/analyses/explain/effects.js";
 import {forecastGrowth, type GrowthForecast} from "../lib/analyses/growth/forecast.js";
 import {explainJsonPath} from "../lib/analyses/growth/json-paths.js";
-import {getFirstOrder} from "../lib/analyses/growth/orders/pending.js";
 import {forecastGrowthWithP90Budget} from "../lib/analyses/risk/budget.js";
 import {listSimulationOutcomes} from "../lib/analyses/risk/outcomes.js";
 import {listUncertainModelParameters} from "../lib/analyses/risk/parameters.js";
-import {simulateCostPercentiles, simulatePlanRisk, toSizedFleet} from "../lib/analyses/risk/risk.js";
+import {simulatePlanRisk, toSizedFleet} from "../lib/analyses/risk/risk.js";
 import {computeOutcomeSensitivity, planAtParameterExtremes} from "../lib/analyses/risk/sensitivity.js";
 import {findTestedMachinesEffect} from "../lib/analyses/risk/tested-machines.js";
 import {formatPlanLink, recordResult} from "../lib/analyses/saved/record.js";
@@ -23,23 +22,18 @@ import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {getProviderMetadata} from "../lib/inputs/catalog/vocabulary.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {completeScenario} from "../lib/inputs/scenario/scenario.js";
-import {type BomPlan, planBom} from "../lib/model/plan/bom-plan.js";
+import {planBom} from "../lib/model/plan/bom-plan.js";
 import {plan} from "../lib/model/plan/plan.js";
-import {formatBomWithPurchases} from "../lib/outputs/bom.js";
 import {formatPlanComparisonCsv, formatPlanDiffPullRequestComment} from "../lib/outputs/compare.js";
 import {formatPlanComparisonReport} from "../lib/outputs/compare-text.js";
 import {formatMissedRequirements} from "../lib/outputs/designs.js";
 import {formatExplanationJson, formatExplanationTree} from "../lib/outputs/explanation.js";
-import {formatPurchaseOrderCsv} from "../lib/outputs/order.js";
 import {buildPlanFile, formatPlanJson} from "../lib/outputs/plan-file.js";
 import {formatPlanReport} from "../lib/outputs/plan-text.js";
-import {formatDetailedBomCsv} from "../lib/outputs/released/detailed-bom-csv.js";
 import {buildExportedGrowthForecast} from "../lib/outputs/released/exported-forecast.js";
 import {toJsonForm} from "../lib/outputs/released/scenario-json.js";
 import {formatMonteCarloResultsCsv, formatSensitivityCsv, formatUncertainParametersCsv} from "../lib/outputs/risk.js";
 import {formatMonteCarloReport} from "../lib/outputs/risk-text.js";
-import {formatNetworkCsv, formatStorageCsv, listPlansToExport} from "../lib/outputs/storage-network.js";
-import {describeDiskAcceptanceTest} from "../operations/health-check/disk-acceptance.js";
 import type {ParsedCommand} from "./arguments.js";
 import {type CliEnvironment, type CommandResult, formatJsonOutput, type PartialCommandResult} from "./environment.js";
 import {checkBom} from "./fail-on.js";
@@ -102,7 +96,7 @@ async function runPlan(call: CliInvocation): Promise<PartialCommandResult> {
   const {input, catalog} = await loadScenarioAndPricedCatalog(call);
   const bomPlan = planBom(input, catalog);
   const current = bomPlan.today;
-  if (call.command.format !== "table" && call.command.format !== "json") printIgnoredInputs(current, call.files);
+  if (call.command.format === "scenario") printIgnoredInputs(current, call.files);
   await printWhetherExistingNodesSuffice(current, catalog, call.files);
   const {opening, over} = reachVerdict(checkBom(bomPlan, catalog, call), call, () =>
     forecastGrowth(input, catalog, call.today)
@@ -113,36 +107,12 @@ async function runPlan(call: CliInvocation): Promise<PartialCommandResult> {
     const result = recordResult(bomPlan, forecastGrowth(input, catalog, call.today).money?.tco);
     return {output: await formatShortScenario(input, result, call), over};
   }
-  return {output: opening + formatPlanOutput(bomPlan, input, catalog, call), over};
-}
-
-function formatPlanOutput(
-  planned: BomPlan,
-  input: ScenarioInput,
-  catalog: Catalog,
-  {command, files, today}: CliInvocation
-): string {
-  const {format, neededBy, details} = command;
-  if (format === "csv")
-    return formatDetailedBomCsv(planned, catalog, formatPlanLink(planned), simulateCostPercentiles(planned, catalog));
-  if (format === "bom") {
-    const forecast = forecastGrowth(input, catalog, today);
-
-    return formatBomWithPurchases(forecast, catalog, getFirstOrder(forecast));
-  }
-  if (format === "storage" || format === "network") {
-    const plans = listPlansToExport(forecastGrowth(input, catalog, today));
-    if (format === "network") return formatNetworkCsv(plans, catalog);
-
-    const {fioOptions} = files.loadHealthCheckTables();
-    return formatStorageCsv(plans, catalog, {
-      describeTest: (dated, line) => describeDiskAcceptanceTest(dated, fioOptions, line)
-    });
-  }
-  const forecast = forecastGrowthWithP90Budget(input, catalog, today);
-  if (format === "order")
-    return formatPurchaseOrderCsv(planned, catalog, files.loadOperationsTables().orders, forecast, neededBy);
-  return `${formatPlanReport(planned, catalog, forecast, {details, given: command.input})}\n`;
+  const forecast = forecastGrowthWithP90Budget(input, catalog, call.today);
+  const report = formatPlanReport(bomPlan, catalog, forecast, {
+    details: call.command.details,
+    given: call.command.input
+  });
+  return {output: `${opening}${report}\n`, over};
 }
 
 async function runExplain(call: CliInvocation): Promise<PartialCommandResult> {

@@ -1,4 +1,4 @@
-// Loads the item descriptions of the order list.
+// Loads the item descriptions of the purchase list.
 
 import {FileAttachment} from "observablehq:stdlib";
 import type {OperationsTables} from "../lib/inputs/catalog/tables.js";

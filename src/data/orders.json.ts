@@ -1,4 +1,4 @@
-// Writes the text templates of the hardware order list as JSON for the site.
+// Writes the text templates of the purchase list as JSON for the site.
 
 import {writeDataFile} from "./data-files.js";
 import {loadBuiltInTables} from "./tables.js";

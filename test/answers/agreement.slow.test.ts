@@ -1,4 +1,3 @@
-import {csvParse} from "d3";
 import {describe, expect, test} from "vitest";
 import {comparePlansOnAllMetrics, comparePlanTotals} from "../../src/lib/analyses/compare/compare.js";
 import {planAllLayouts} from "../../src/lib/analyses/designs/candidates/layouts.js";
@@ -19,10 +18,10 @@ import {describeManagementClusterCount} from "../../src/lib/notices/summary.js";
 import {formatForecastReport} from "../../src/lib/outputs/growth.js";
 import {buildPlanFile} from "../../src/lib/outputs/plan-file.js";
 import {formatPlanReport} from "../../src/lib/outputs/plan-text.js";
-import {formatDetailedBomCsv} from "../../src/lib/outputs/released/detailed-bom-csv.js";
 import {sumBomByTier} from "../support/bom-subtotals.js";
 import {scenarioPresets} from "../support/presets.js";
 import {catalogs as books, toOption} from "../support/priced.js";
+import {readBomCsv} from "../support/tables.js";
 import {tries} from "../support/tries.js";
 import {drawScenarios} from "./cases.js";
 
@@ -35,11 +34,10 @@ type ValueByOutput = Readonly<Record<string, number | undefined>>;
 /** Collects the values that several outputs share. Failure analysis replans the fleet, so it is optional. */
 function collectValues(input: ScenarioInput, withFailures: boolean): Readonly<Record<string, ValueByOutput>> {
   const catalog = books[resolvePriceBookId(input)];
-  const planned = plan(input, catalog);
+  const planned = plan({...input, currency: {}}, catalog);
   const json = JSON.parse(JSON.stringify(planned));
   const file = buildPlanFile(withoutOrder(planned), catalog, TODAY, true);
-  const csv = csvParse(formatDetailedBomCsv(withoutOrder(planned), catalog, "").slice(1));
-  const inCsv = (column: string) => csv.reduce((sum, row) => sum + Number(row[column]), 0);
+  const inCsv = (column: string) => readBomCsv(planned).reduce((sum, row) => sum + Number(row[column]), 0);
   const twice = [1, 2].map((name) => ({name: String(name), ...toOption(planned), catalog}));
   const compared = withFailures ? comparePlansOnAllMetrics(twice) : comparePlanTotals([planned, planned]);
   const inComparison = (figure: string, level = "total") =>
@@ -50,10 +48,9 @@ function collectValues(input: ScenarioInput, withFailures: boolean): Readonly<Re
   const groups = sumBomByTier(planned);
   const inGroups = (figure: "nodes" | "vcpu" | "memoryGiB") =>
     groups.reduce((sum, group) => sum + group[figure].plan, 0);
-  const hardware = (figure: "nodes" | "vcpu" | "memoryGiB", column: string, cell: string): ValueByOutput => ({
+  const hardware = (figure: "nodes" | "vcpu" | "memoryGiB", cell: string): ValueByOutput => ({
     plan: planned.totals[figure].plan,
     json: json.totals[figure].plan,
-    "bill, summed": inCsv(column),
     "bill by part, summed": inGroups(figure),
     comparison: inComparison(figure),
     "first month of growth": first?.plan.totals[figure].plan,
@@ -61,14 +58,14 @@ function collectValues(input: ScenarioInput, withFailures: boolean): Readonly<Re
   });
   const usd = (value: number | undefined) => value && Math.round(100 * value) / 100;
   return {
-    nodes: hardware("nodes", "nodes", "nodes"),
-    vcpu: hardware("vcpu", "vcpu_total", "vcpu"),
-    memoryGiB: hardware("memoryGiB", "memory_gib_total", "memory_gib"),
+    nodes: hardware("nodes", "nodes"),
+    vcpu: hardware("vcpu", "vcpu"),
+    memoryGiB: hardware("memoryGiB", "memory_gib"),
+    provisionedVcpu: {plan: planned.provisioned?.totals.vcpu.plan, "bill, summed": inCsv("Total vCPU")},
     month: {
       plan: planned.cost?.month.plan,
       json: json.cost.month.plan,
-      "bill, summed": usd(inCsv("usd_month")),
-      "bill, stated": Number(csv[0]?.total_usd_month),
+      "bill, summed": usd(inCsv("Amortized monthly (USD)")),
       comparison: inComparison("usdPerMonth"),
       "first month of growth": first?.plan.cost?.month.plan,
       sweep: Number(swept.usd_month)

@@ -72,15 +72,14 @@ async function readCli(flags: readonly string[], {today, saved}: AgreementCase):
     return output || lines.join("");
   };
   const table = await run("plan --format table");
-  const bom = readCsv(await run("plan --format bom"));
+  const bom = readCsv(await run("bom --format csv"));
   const sumBom = (column: string) => sumUsd(bom, (row) => Number(row[column]));
-  const detailed = readCsv(await run("plan --format csv"));
   const {summary} = JSON.parse(await run("plan --format json"));
   const [swept] = readCsv(await run("sweep"));
 
   return {
     nodes: {bom: sumBom("Quantity")},
-    vcpu: {bom: sumBom("Total vCPU"), csv: sum(detailed, (row) => Number(row.bought_vcpu))},
+    vcpu: {bom: sumBom("Total vCPU"), json: summary.vcpu},
     monthly: {bom: sumBom("Monthly (USD)"), table: readNumber(table, /^Monthly \(OpEx\) +\$([\d,]+)/m)},
     upfront: {bom: sumBom("Upfront (USD)"), table: readNumber(table, /^Upfront \(CapEx\) +\$([\d,]+)/m)},
     amortized: {bom: sumBom("Amortized monthly (USD)"), sweep: Math.round(Number(swept?.usd_month))},

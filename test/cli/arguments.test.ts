@@ -13,9 +13,8 @@ describe("default output format", () => {
     ["explain totals.nodes.plan", "text", "text"],
     ["sweep", "csv", "csv"],
     ["sweep --out rows.csv --parquet", "csv", "csv"],
-    ["plan --format csv", "csv", "csv"],
+    ["bom --format csv", "csv", "csv"],
     ["plan --details", "table", "table"],
-    ["plan --needed-by 2027-06-01", "order", "order"],
     ["grow --rows purchases", "csv", "csv"],
     ["risk --rows tornado", "csv", "csv"]
   ])("headroom %s defaults to %s on a terminal and %s in a pipe", (line, atTerminal, piped) => {
@@ -25,7 +24,15 @@ describe("default output format", () => {
   test("a flag that implies a format, such as --details, conflicts with any other --format", () => {
     expect(() => parse("grow --details --format json")).toThrow("--details requires --format table");
     expect(() => parse("grow --rows months --format table")).toThrow("--rows requires --format csv");
-    expect(() => parse("plan --details --needed-by 2027-06-01")).toThrow("--details requires --format table");
+    expect(() => parse("bom --details --format csv")).toThrow("--details requires --format table");
+  });
+
+  test("--needed-by conflicts with any table but the purchase list", () => {
+    expect(() => parse("bom --table storage --needed-by 2027-06-01")).toThrow("--needed-by requires --table purchases");
+  });
+
+  test.each(["bom", "csv", "order", "storage", "network"])("plan has no format %s", (format) => {
+    expect(() => parse(`plan --format ${format}`)).toThrow(/--format must be .*json/);
   });
 });
 

@@ -28,7 +28,7 @@ describe.each([
   }
 ])("the reports for $name", async ({flags, code, rate, totalRow}) => {
   const {money} = JSON.parse(await commandOutput(`grow ${flags}`));
-  const rows = csvParse((await commandOutput(`plan --format bom ${flags}`)).slice(1));
+  const rows = csvParse((await commandOutput(`bom --format csv ${flags}`)).slice(1));
   const reports = {
     plan: await commandOutput(`plan --format table ${flags}`),
     grow: await commandOutput(`grow --details ${flags}`),
@@ -42,11 +42,11 @@ describe.each([
   const total = (column: string) => sum(rows, (row) => Number(row[column]));
   const costs = ["Upfront", "Monthly", "Amortized monthly"].map((name) => Math.round(total(`${name} (${code})`)));
 
-  test("plan --format bom adds up to the forecast's initial upfront, monthly and amortized costs", () => {
+  test("bom --format csv adds up to the forecast's initial upfront, monthly and amortized costs", () => {
     expect(costs).toEqual([money.atStart, money.eachMonth, money.amortizedMonthly].map(convert).map(near));
   });
 
-  test("plan --format table shows the same totals as plan --format bom", () => {
+  test("bom --format table shows the same totals as plan --format csv", () => {
     const hardware = ["Quantity", "Total vCPU", "Total RAM (GiB)", "Total disk (GiB)"].map(total);
     const today = readRowNumbers(reports.plan, "Required today");
     // The first order differs only in its upfront cost.

@@ -101,8 +101,8 @@ describe("a mismatch", () => {
     expect(output).toContain("add `--hosted-control-planes hypershift`");
   });
 
-  test.each(["csv", "scenario"])("is only on standard error for --format %s", async (format) => {
-    const {output, said} = await run(`plan --format ${format} ${hosted}`);
+  test.each(["bom --format csv", "plan --format scenario"])("is only on standard error for %s", async (command) => {
+    const {output, said} = await run(`${command} ${hosted}`);
     expect([output, said.join()].map((text) => text.includes("--hosted-control-planes"))).toEqual([false, true]);
   });
 

@@ -13,7 +13,7 @@ async function planFleet(flags: string, file = "") {
 }
 
 describe("milestones without a fleet size", () => {
-  test.each(["plan --format bom", "explain totals.vcpu.plan", "sweep --provider aws,gcp"])(
+  test.each(["bom --format csv --sized-for first-order", "explain totals.vcpu.plan", "sweep --provider aws,gcp"])(
     "give %s the fleet of the first milestone",
     async (command) => {
       const run = async (flags: string) => {

@@ -32,7 +32,7 @@ describe("a natural mistake", () => {
     ["bom --json", 'For JSON, run "headroom plan --format json"'],
     ["grow 250", "use --clusters 250"],
     ["plan fleet.csv hosts.xlsx", "--existing-hosts"],
-    ["plan --out bom.xlsx", "must end in .json, .csv or .txt"]
+    ["plan --out bom.xlsx", "must end in .json or .txt"]
   ])("%s names the right flag or value", async (line, advice) => {
     await expect(commandLine(line)).rejects.toThrow(advice);
   });
@@ -40,11 +40,11 @@ describe("a natural mistake", () => {
 
 describe("--out", () => {
   test.each([
-    ["plan --out bom.csv", "bom"],
+    ["bom --out bom.csv", "csv"],
     ["plan --out plan.json", "json"],
     ["plan --out plan", "json"],
-    ["plan --out order.csv --format order", "order"],
-    ["plan --out order.csv --needed-by 2027-06-01", "order"],
+    ["plan --out fleet.json --format scenario", "scenario"],
+    ["bom --out order.csv --needed-by 2027-06-01", "csv"],
     ["grow --out months.csv", "csv"],
     ["compare a.json b.json --out review.md", "markdown"],
     ["explain totals.nodes.plan --out why.txt", "text"]

@@ -70,5 +70,5 @@ test("the flag of every optional tier works after the flags that turned it off",
   const section = (await run(`${command} --details`)).split("Optional tiers")[1]?.split("\n\n")[0] ?? "";
   const printed = findFlags(section);
   expect(printed).toContain("--replace --centralize-metrics true");
-  for (const flags of printed) expect(await run(`${command} ${flags} --format storage`)).not.toBe("");
+  for (const flags of printed) expect(await run(`${command} ${flags} --format scenario`)).not.toBe("");
 });

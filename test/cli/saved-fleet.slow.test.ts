@@ -34,7 +34,7 @@ describe("a saved fleet with 30 machines per cluster", () => {
       "plan.json": await commandOutput("plan --scenario fleet.json --growth-percent 20 --format json", files)
     };
     const check = async (flags: string) =>
-      (await commandLine(`plan --approved plan.json --fail-on hard --format bom ${flags}`, approved)).over;
+      (await commandLine(`bom --approved plan.json --fail-on hard --format csv ${flags}`, approved)).over;
 
     expect(await check("--clusters 720")).toBeFalsy();
     expect(await check("--clusters 1400")).toMatch(/Order \d+ servers? now/);

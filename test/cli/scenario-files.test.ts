@@ -94,7 +94,7 @@ describe("another file in place of a scenario", () => {
 
 describe("a percentage that looks like a fraction", () => {
   const listQuestions = async (flags: string, text = "{}") =>
-    (await commandLine(`plan --format csv --scenario fleet ${flags}`, {fleet: text})).said.filter((line) =>
+    (await commandLine(`plan --format scenario --scenario fleet ${flags}`, {fleet: text})).said.filter((line) =>
       line.includes("Did you mean")
     );
 

@@ -183,15 +183,15 @@ describe("plan --format scenario", () => {
     async (given) => {
       const texts = {"fleet.json": await commandOutput(`plan --format scenario ${given}`)};
       expect(await commandOutput("plan --format scenario --scenario fleet.json", texts)).toBe(texts["fleet.json"]);
-      expect(await commandOutput("plan --format bom --scenario fleet.json", texts)).toBe(
-        await commandOutput(`plan --format bom ${given}`)
+      expect(await commandOutput("bom --format csv --scenario fleet.json", texts)).toBe(
+        await commandOutput(`bom --format csv ${given}`)
       );
     }
   );
 });
 
 describe("prices in the plan's currency", () => {
-  const planBom = (flags: string) => commandOutput(`plan --format bom --clusters 300 ${flags}`);
+  const planBom = (flags: string) => commandOutput(`bom --format csv --clusters 300 ${flags}`);
 
   test.each([
     ["--hosts new --server 32x512:7.68TB@12000EUR", "--hosts new --server 32x512:7.68TB@15000"],

@@ -24,7 +24,7 @@ const MISSING = "is not loaded";
 describe("a missing price book", () => {
   test.each([
     "plan --format table",
-    "plan --format bom",
+    "bom --format csv",
     "plan --format json",
     "bom --table purchases --format csv",
     "grow --format table",
@@ -40,7 +40,6 @@ describe("a missing price book", () => {
   });
 
   test.each([
-    "plan --format order --scenario missing.json",
     "bom --table purchases --format csv --scenario missing.json",
     "site --out plan.html --scenario missing.json",
     "compare missing.json missing.json --format markdown"
@@ -65,7 +64,7 @@ describe("a missing price book", () => {
 });
 
 describe("prices for a neighboring region", () => {
-  const bom = "plan --scenario dublin.json --price-file dublin.csv --format bom";
+  const bom = "bom --scenario dublin.json --price-file dublin.csv --format csv";
 
   test("are reported if they do not apply", async () => {
     expect((await run(bom)).log).toContain("London uses the list prices of eu-west-2");

@@ -5,13 +5,15 @@ import {describe, expect, inject, test} from "vitest";
 import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-defaults.js";
 import {formatScenarioQuery, parseScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
 import {resolvePriceBookId} from "../../src/lib/inputs/scenario/scenario.js";
-import {planBom} from "../../src/lib/model/plan/bom-plan.js";
-import {formatDetailedBomCsv} from "../../src/lib/outputs/released/detailed-bom-csv.js";
+import {type BomPlan, planBom} from "../../src/lib/model/plan/bom-plan.js";
+import {buildBomTable} from "../../src/lib/outputs/tables/bom.js";
+import {formatTableCsv} from "../../src/lib/outputs/tables/table.js";
 import {catalog, pricedCatalog} from "../support/library.js";
 import {schemaProblems} from "../support/plan-schema.js";
 import {formatVectorPlan, vectors, withoutVersion} from "../support/vectors.js";
 import {readWorkbook} from "../support/workbook.js";
 import {chooseOtherFile, downloadText, goTo, openAll, visit} from "./browser.js";
+import {TODAY} from "./clock.js";
 import {open} from "./page-load.js";
 import {waitForCurrentResults} from "./rendering.js";
 import {expectRoundedSum} from "./rounding.js";
@@ -25,11 +27,9 @@ const scenarios = [
 /** Reads a cell's number, or 0 for a dash, without the difference from the baseline that may follow it. */
 const toNumber = (text = "") => Number(/^[^\d–]*([\d,.]+)/.exec(text)?.[1]?.replaceAll(",", "") ?? 0);
 
-/** Returns the CSV that `headroom plan --format csv` writes for a query. */
-async function formatDetailedBom(query: string): Promise<string> {
+async function planQuery(query: string): Promise<BomPlan> {
   const {input} = parseScenarioQuery(`${query}&v=${CURRENT_DEFAULTS_VERSION}`, catalog);
-  const priced = await pricedCatalog(resolvePriceBookId(input));
-  return formatDetailedBomCsv(planBom(input, priced), priced, "", undefined);
+  return planBom(input, await pricedCatalog(resolvePriceBookId(input)));
 }
 
 /** Returns the rows of a table by column heading, as a person reads them. */
@@ -56,54 +56,57 @@ function readBomRows(page: Page): Promise<Record<string, string>[]> {
 }
 
 describe("BOM page downloads", () => {
-  test.each(scenarios)("the detailed BOM CSV matches the table line by line for %s", async (query) => {
+  test.each(scenarios)("the BOM CSV matches the table line by line for %s", async (query) => {
     const {page} = await visit(`pages/bill${query}`, {folded: false});
-    const csv = await formatDetailedBom(query);
+    const csv = formatTableCsv(buildBomTable({bomPlan: await planQuery(query)}, TODAY));
     const rows = csvParse(csv.slice(1));
     const shown = (await readBomRows(page)).filter(({th}) => !th?.includes("for growth"));
 
     expect(csv.startsWith("\ufeff")).toBe(true);
     expect(csv.replaceAll("\r\n", "")).not.toContain("\n");
-    expect(rows.some((row) => row.bought_item)).toBe(true);
+    expect(rows.some((row) => row.Item)).toBe(true);
 
     // Management clusters share their rows on screen if all of their pools are identical.
     const describePools = (cluster: string | undefined) =>
       rows
-        .filter((row) => row.role && row.management_cluster === cluster)
-        .map((row) => [row.role, row.bought_item, row.bought_count, row.bought_vcpu, row.bought_memory_gib]);
-    const identical = groups(rows, (row) =>
-      row.management_cluster && row.role ? `${row.role} of ${describePools(row.management_cluster)}` : row.line
+        .filter((row) => row.Quantity && row["Management cluster"] === cluster)
+        .map((row) => [row.Component, row.Item, row.Quantity, row["Total vCPU"], row["Total RAM (GiB)"]]);
+    const identical = groups(rows, (row, index) =>
+      row["Management cluster"] && row.Quantity
+        ? `${row.Component} of ${describePools(row["Management cluster"])}`
+        : `${row.Component} in row ${index}`
     );
     expect(shown).toHaveLength(identical.length);
     for (const [name, same] of identical) {
       const total = (column: string) => sum(same, (row) => Number(row[column]));
       const index = shown.findIndex(
         (cells) =>
-          toNumber(cells.vms) === total("bought_count") &&
-          toNumber(cells.vcpu) === total("bought_vcpu") &&
-          toNumber(cells.memoryGiB) === total("bought_memory_gib") &&
-          Math.abs(toNumber(cells.monthly) - total("usd_each_month")) < 2 &&
-          Math.abs(toNumber(cells.upfront) - total("usd_at_start")) < 2
+          toNumber(cells.vms) === total("Quantity") &&
+          toNumber(cells.vcpu) === total("Total vCPU") &&
+          toNumber(cells.memoryGiB) === total("Total RAM (GiB)") &&
+          Math.abs(toNumber(cells.monthly) - total("Monthly (USD)")) < 2 &&
+          Math.abs(toNumber(cells.upfront) - total("Upfront (USD)")) < 2
       );
       expect(index, name).not.toBe(-1);
       shown.splice(index, 1);
     }
   });
 
-  test("the detailed BOM CSV includes the requirements before rounding", async () => {
+  test("the minimum requirements are those before rounding", async () => {
     const query = "?clusters=300&priceBook=aws&horizon=1";
     const {page} = await visit(`pages/bill${query}`, {folded: false});
-    const rows = csvParse((await formatDetailedBom(query)).slice(1)).filter(({role}) => role);
+    const rows = (await planQuery(query)).ordered.bill.map(({nodes, vcpu, memoryGiB, total}) => ({
+      "Total nodes": nodes.plan,
+      "vCPU per node": vcpu.plan,
+      "RAM per node (GiB)": memoryGiB.plan,
+      "Required vCPU": total.vcpu.plan,
+      "Required RAM (GiB)": total.memoryGiB.plan
+    }));
     const shown = await tableRows(page.locator("#requirements table"));
 
-    for (const [heading, column] of [
-      ["Total nodes", "nodes"],
-      ["vCPU per node", "vcpu_per_unit"],
-      ["RAM per node (GiB)", "memory_gib_per_unit"],
-      ["Required vCPU", "vcpu_total"],
-      ["Required RAM (GiB)", "memory_gib_total"]
-    ] as const)
-      expect(shown.map((row) => toNumber(row[heading]))).toEqual(rows.map((row) => Number(row[column])));
+    expect(shown).toHaveLength(rows.length);
+    for (const [index, row] of rows.entries())
+      for (const [heading, value] of Object.entries(row)) expect(toNumber(shown[index]?.[heading])).toBe(value);
   });
 
   test("the plan JSON conforms to its schema", async () => {

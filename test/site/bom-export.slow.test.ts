@@ -56,7 +56,6 @@ describe("the BOM page", () => {
     const flags = "--clusters 1800 --provider metal3 --to 12000 --currency EUR:0.92";
     expect(csv).toBe(await cliBom(flags));
     expect(await downloadText(page, "Purchase list (CSV)")).toBe(await cliBom(`${flags} --table purchases`));
-    expect(await downloadText(page, "Wide BOM (CSV)")).toBe(await cliBom(flags, "plan --format bom"));
     await expect.poll(() => totalsOnScreen(page)).toEqual(totalsInFile(csv, "EUR"));
     expect(await countWrappedRows(page)).toBe(0);
   });

@@ -16,28 +16,25 @@ const readCsv = (csv: string) => csvParse(csv.slice(1));
 describe("the IOPS and network page", () => {
   test("exports the same tables as the CLI", async () => {
     const {page, problems} = await visit(`pages/targets${QUERY}`);
-    expect(await downloadText(page, "Export CSV: storage")).toBe(
-      headroom(...`bom --table storage --format csv ${FLAGS}`.split(" ")).stdout
-    );
-    for (const [table, button] of Object.entries({network: "Export CSV: network", storage: "Wide storage table"})) {
-      const exported = readCsv(await downloadText(page, button));
-      expect(exported.length).toBeGreaterThan(4);
-      expect(exported).toEqual(readCsv(headroom("plan", ...FLAGS.split(" "), "--format", table).stdout));
+    for (const table of ["storage", "network"]) {
+      const exported = await downloadText(page, `Export CSV: ${table}`);
+      expect(readCsv(exported).length).toBeGreaterThan(4);
+      expect(exported).toBe(headroom(...`bom --table ${table} --format csv ${FLAGS}`.split(" ")).stdout);
     }
     expect(problems).toEqual([]);
   });
 
   test("gives the targets at the end of the forecast in one column", async () => {
     const {page, problems} = await visit("pages/targets?clusters=60&platform=rancher&provider=vsphere&hosts=new");
-    const rows = readCsv(await downloadText(page, "Wide storage table"));
-    const [today, later] = ["Today", "End of forecast"].map((period) =>
-      Number(rows.find((row) => row.Period === period && row["Pass criteria"])?.["Min. write IOPS per disk"])
-    );
+    const rows = readCsv(await downloadText(page, "Export CSV: storage"));
+    const etcd = rows.find((row) => row["Pass criteria"]) ?? {};
+    const [, final = ""] = Object.entries(etcd).find(([heading]) => heading.startsWith("Each volume by")) ?? [];
+    const later = Number(/([\d,]+) IOPS/.exec(final)?.[1]?.replaceAll(",", ""));
 
-    expect(later).toBeGreaterThan(today ?? Infinity);
+    expect(later).toBeGreaterThan(Number(etcd["Min. write IOPS per volume"]));
     await expect
       .poll(() => page.locator("#disks tbody tr").first().locator("[data-label^=By]").textContent())
-      .toContain(`${later?.toLocaleString("en-US")} IOPS`);
+      .toContain(`${later.toLocaleString("en-US")} IOPS`);
     expect(problems).toEqual([]);
   });
 
@@ -61,7 +58,7 @@ describe("the IOPS and network page", () => {
         .locator("input[type=file]")
         .setInputFiles({name: "fio.json", mimeType: "application/json", buffer: Buffer.from(text)});
     await section.getByText("Your 15 ms disk fails the 10 ms requirement.").waitFor();
-    expect(await downloadText(page, "Wide storage table")).toContain("Your 15 ms disk fails the 10 ms requirement.");
+    expect(await downloadText(page, "Export CSV: storage")).toContain("Your 15 ms disk fails the 10 ms requirement.");
 
     await field.fill("300");
     await section.getByText("Your 300 ms disk is too slow for this fleet.").waitFor();

@@ -90,7 +90,7 @@ describe.each(cases)("%s: %j", (_kind, _fleet, getInput) => {
   const ahead = forecast(input);
 
   test("the CSV file has the nodes on screen", async () => {
-    const rows = csvParse((await run("plan --format bom", input)).slice(1)).filter((row) => Number(row.Quantity) > 0);
+    const rows = csvParse((await run("bom --format csv", input)).slice(1)).filter((row) => Number(row.Quantity) > 0);
     const inFile = rows.map((row) =>
       describeNodes({
         quantity: Number(row.Quantity),
@@ -125,7 +125,7 @@ describe.each(cases)("%s: %j", (_kind, _fleet, getInput) => {
   });
 
   test("the quote asks for what Orders buys now", () => {
-    const quoted = buildQuoteRequestRows(shown, catalog, operations.orders, ahead).filter(({list}) => list === "order");
+    const quoted = buildQuoteRequestRows(ahead, operations.orders).filter(({list}) => list === "order");
     const due = ahead.orders.filter(({month, quantity}) => month === 0 && quantity > 0);
     const countQuoted = (isItem: (row: PurchaseOrderRow) => boolean) =>
       sum(quoted.filter(isItem), (row) => row.quantity);

@@ -6,7 +6,7 @@ import {runCliCommand} from "../../src/cli/run.js";
 import {loadBuiltInPlaces} from "../../src/data/tables.js";
 import {streamSweepOutput} from "../../src/lib/analyses/sweep/rows.js";
 import {tables} from "./config-context.js";
-import {catalog, operations, priceBook, verify} from "./library.js";
+import {catalog, operations, priceBook, reference, verify} from "./library.js";
 
 /** A command's result, with its standard error messages (`said`) and the lines and notes of its output stream. */
 export type CommandLineResult = CommandResult & {
@@ -56,6 +56,7 @@ export function cliFiles(files: Partial<CliEnvironment> = {}): CliEnvironment {
     priceList: () => Promise.reject(new Error("tests read no price list of a cloud")),
     loadHealthCheckTables: verify,
     loadConfigTables: () => tables,
+    loadEtcdDiskLatency: () => reference.etcdDiskLatency,
     loadOperationsTables: () => operations,
     readFolder: () => new Map(),
     readIfPresent: () => undefined,

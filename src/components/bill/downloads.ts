@@ -4,7 +4,6 @@ import {createPlanDownloadButton} from "../download.js";
 import {createDownloadMenu} from "../files.js";
 import {createWorkbookDownloadButton} from "../plan-workbook.js";
 import {getTodayIsoDate} from "../state/today.js";
-import {ask} from "../workers/ask.js";
 import {createPurchaseListButton} from "./export-button.js";
 import {createQuoteDownloadButton} from "./quote-button.js";
 
@@ -13,13 +12,6 @@ export function createBomDownloadMenu(): HTMLElement {
     createPurchaseListButton(),
     createWorkbookDownloadButton(),
     createQuoteDownloadButton("Request for quote (Excel): for vendors, without prices"),
-    createPlanDownloadButton("Wide BOM (CSV): all columns, for scripts", "bom", "csv", async (bomPlan, catalog) => {
-      const [{formatBomWithPurchases}, {money, firstOrder}] = await Promise.all([
-        import("../../lib/outputs/bom.js"),
-        ask("forecast", bomPlan.inputs, {channel: "export"})
-      ]);
-      return formatBomWithPurchases({bomPlan, money}, catalog, firstOrder);
-    }),
     createPlanDownloadButton("Plan (JSON): all results, for scripts", "plan", "json", async (plan, catalog) => {
       const {buildPlanFile, formatPlanJson} = await import("../../lib/outputs/plan-file.js");
       return formatPlanJson(buildPlanFile(plan, catalog, getTodayIsoDate()));

@@ -10,6 +10,6 @@ export function createQuoteDownloadButton(title: string): HTMLElement {
       import("../../lib/outputs/workbooks.js"),
       loadPurchaseOrderDescriptions()
     ]);
-    return buildQuoteRequestWorkbook(plan, catalog, texts, computeMonthlyGrowthForecastSync(plan, catalog));
+    return buildQuoteRequestWorkbook(computeMonthlyGrowthForecastSync(plan, catalog), texts);
   });
 }

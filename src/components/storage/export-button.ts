@@ -9,13 +9,17 @@ import {formatTableCsv} from "../../lib/outputs/tables/table.js";
 import {describeDiskAcceptanceTest} from "../../operations/health-check/disk-acceptance.js";
 import type {HealthCheckDefinitions} from "../../operations/health-check/tables.js";
 import {createPlanDownloadButton} from "../download.js";
-import {createDownloadMenu} from "../files.js";
 import {computeMonthlyGrowthForecastSync} from "../limits/forecast.js";
 
-export function createStorageExportButton(): HTMLElement {
+export function createStorageExportButton(
+  {fioOptions}: HealthCheckDefinitions,
+  userDisk: UserDisk | undefined
+): HTMLElement {
+  const describeTest = (plan: Plan, line: PlanBomLine) => describeDiskAcceptanceTest(plan, fioOptions, line);
   const build = async (bomPlan: BomPlan, catalog: Catalog) => {
     const {buildStorageTable} = await import("../../lib/outputs/tables/storage.js");
-    return formatTableCsv(buildStorageTable(computeMonthlyGrowthForecastSync(bomPlan, catalog)));
+    const forecast = computeMonthlyGrowthForecastSync(bomPlan, catalog);
+    return formatTableCsv(buildStorageTable(forecast, {describeTest, userDisk}));
   };
   return createPlanDownloadButton("Export CSV", "storage-requirements", "csv", build, {
     name: "Export CSV: storage",
@@ -23,26 +27,10 @@ export function createStorageExportButton(): HTMLElement {
   });
 }
 
-/** Creates the menu with the wide file, which adds each volume's load, the user's disk verdicts and the fio test. */
-export function createStorageDownloadMenu(
-  {fioOptions}: HealthCheckDefinitions,
-  userDisk: UserDisk | undefined
-): HTMLElement {
-  const describeTest = (plan: Plan, line: PlanBomLine) => describeDiskAcceptanceTest(plan, fioOptions, line);
-  const build = async (bomPlan: BomPlan, catalog: Catalog) => {
-    const {formatStorageCsv, listPlansToExport} = await import("../../lib/outputs/storage-network.js");
-    const plans = listPlansToExport(computeMonthlyGrowthForecastSync(bomPlan, catalog));
-    return formatStorageCsv(plans, catalog, {describeTest, userDisk});
-  };
-  return createDownloadMenu(
-    createPlanDownloadButton("Wide storage table (CSV): all columns, for scripts", "storage", "csv", build)
-  );
-}
-
 export function createNetworkExportButton(): HTMLElement {
   const build = async (bomPlan: BomPlan, catalog: Catalog) => {
-    const {formatNetworkCsv, listPlansToExport} = await import("../../lib/outputs/storage-network.js");
-    return formatNetworkCsv(listPlansToExport(computeMonthlyGrowthForecastSync(bomPlan, catalog)), catalog);
+    const {buildNetworkTable} = await import("../../lib/outputs/tables/network.js");
+    return formatTableCsv(buildNetworkTable(computeMonthlyGrowthForecastSync(bomPlan, catalog)));
   };
   return createPlanDownloadButton("Export CSV", "network", "csv", build, {name: "Export CSV: network"});
 }

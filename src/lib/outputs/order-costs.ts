@@ -16,7 +16,7 @@ import {usesBareMetalNodes} from "../inputs/scenario/scenario.js";
 import {listCustomVmSizes} from "../inputs/scenario/vm-sizes.js";
 import {getHostRegion} from "../model/base/host-region.js";
 import {isAddedHostLine} from "../model/cost/added-hosts.js";
-import {findMachines, indexMonthlyPayments, nameExpense} from "../model/cost/bom-costs.js";
+import {findMachines, indexMonthlyPayments} from "../model/cost/bom-costs.js";
 import {type CostLineItem, getCostLineTermMonths} from "../model/cost/cost.js";
 import {roundUpToOrderableDiskGiB} from "../model/cost/disk-size.js";
 import {findServersOfLine} from "../model/cost/hosts.js";
@@ -84,7 +84,7 @@ export function listCostRows(
       month: exactCostSumFormula.apply(...lines.map(({month}) => month.plan)),
       upfront: 0,
       eachMonth: exactCostSumFormula.apply(...lines.map((each) => payments.get(each) ?? 0)),
-      place: line.kind === "own" ? "" : formatScheduleRegion(locateInCloud(line.region, plan))
+      place: formatScheduleRegion(locateInCloud(line.region, plan))
     };
     return {line, row, unclaimed: 1};
   });
@@ -183,7 +183,6 @@ function describeItem(line: CostLineItem, plan: Plan, prices: PriceBook, texts: 
     [prices.id]: true,
     tier: plan.scenario.controlPlaneTier.toUpperCase(),
     term: getCostLineTermMonths(line, plan.scenario, prices),
-    own: plan.cost && !pool ? nameExpense(line, plan.cost) : item,
     ...(machine && buildMachineParams(line, machine, prices)),
     ...(pool && providesDataDisk(line, plan) && getEtcdDiskTargets([pool], plan)),
     ...hardware

@@ -82,14 +82,18 @@ export function buildLaterOrderRows(
   return [...describeItems(items, source, getDates), ...extras.map((row) => ({...row, ...getDates(true)}))];
 }
 
-/** Lists what is approved, what to order now, and the running costs that belong to neither. */
+/**
+ * Lists what is approved and what to order now.
+ *
+ * @param neededBy The ISO date of delivery. Defaults to that of the order schedule.
+ */
 export function buildFirstOrderRows(
   forecast: GrowthForecast,
   texts: OrderTexts,
   neededBy?: string,
   isListed: ItemFilter = () => true
 ): PurchaseOrderRow[] {
-  const {plan: shown, catalog, periods, growth} = forecast;
+  const {catalog, periods, growth} = forecast;
   const toSource = (plan: Plan) => createSource(plan, forecast, texts);
   const first = toSource(periods[0].plan);
   const order = getOrder(forecast, 0);
@@ -115,7 +119,6 @@ export function buildFirstOrderRows(
   const installed = lazy(() => toSource(planInstalledNodes(first.plan) ?? first.plan));
   const approvedRows = listPendingOrders(forecast).flatMap((pending) => {
     const {items, date, delivery} = pending;
-    if (order.length) for (const item of items) claimItem(item, first);
     return describe(items, listApprovedLicenses(pending, licenses, catalog), order.length ? installed() : first).map(
       ({list, upfront, ...row}): PurchaseOrderRow => ({
         ...row,
@@ -125,34 +128,13 @@ export function buildFirstOrderRows(
       })
     );
   });
-
-  const ownedLicenses = licenses.flatMap((license) => {
-    const approved = sum(approvedRows, ({item, unit, quantity}) =>
-      item === license.name && unit === license.unit ? quantity : 0
-    );
-    const quantity = Math.min(license.owned, license.required) - approved;
-    return quantity > 0 ? markInUse(toLicenseRow({...license, quantity})) : [];
-  });
-  const isUsage = (line: CostLineItem) =>
-    !isHardwareCost(line) && !line.upfront && !licenses.some(({costLines}) => costLines.includes(line));
-  const running = [...first.costs, ...listCostRows(shown, isUsage, catalog, texts)]
-    .filter(({unclaimed}) => unclaimed > 0)
-    .map((cost) =>
-      isHardwareCost(cost.line) && !["power", "space"].includes(cost.line.kind) ? markInUse(claimShare(cost)) : cost.row
-    );
-  return [...approvedRows, ...orderRows, ...ownedLicenses, ...mergeIdentical(running)];
+  return [...approvedRows, ...orderRows];
 }
 
 /** Returns whether a cost follows from the hardware. Any other cost is listed as in the BOM. */
 function isHardwareCost(line: CostLineItem): boolean {
   return line.unit === "TB-month" || !(isMetered(line) || line.kind === "own" || line.kind === "licence");
 }
-
-const markInUse = <Row extends PurchaseOrderRow>(row: Row): Row => ({
-  ...row,
-  list: "other",
-  item: `In use: ${row.item}`
-});
 
 function mergeIdentical(rows: readonly OrderableItem[]): PurchaseOrderRow[] {
   const identical = group(rows, ({item, specification, unit, place, tier, latencyMs}) =>

@@ -1,4 +1,4 @@
-// Defines a row of the order list and of the request for quote.
+// Defines a row of the purchase list and of the request for quote.
 
 import {range, sum} from "d3-array";
 import type {LicensePurchase} from "../analyses/bom/purchases.js";
@@ -10,7 +10,7 @@ import {getRowById} from "../inputs/catalog/lookup.js";
 import type {OperationsTables} from "../inputs/catalog/tables.js";
 import type {CostCategory} from "../model/cost/pricing.js";
 
-/** A row of a plan's purchase order list: an item to order, a usage-based cost or a note. Amounts are in USD. */
+/** A row of an order: an item, a prerequisite or a warning. Amounts are in USD. */
 export interface PurchaseOrderRow
   extends Partial<OrderAmounts>,
     Partial<Record<"specification" | "summary" | "note" | "unit" | "place" | "orderBy" | "neededBy", string>> {
@@ -37,8 +37,8 @@ export interface PurchaseOrderRow
   readonly approval?: NonNullable<OrderItem["approval"]>;
   /** The upfront price of an approved row. It is not in `upfront`, which is only the new payment. */
   readonly approvedUpfront?: number | undefined;
-  /** The row's section: already approved, order now, order later, other costs, notes or the total. */
-  readonly list: "approved" | "order" | "later" | "other" | "note" | "total";
+  /** The row's section: already approved, to order, not bought from a vendor, or a warning. */
+  readonly list: "approved" | "order" | "other" | "note";
 }
 
 /**

@@ -31,10 +31,15 @@ export interface SpreadsheetTableDefinition<Row> {
 }
 
 /** Formats rows as CSV, rounding each numeric column as the sheet definition specifies. */
-export function formatSheetCsv<Row>(
+export function formatSheetCsv<Row>(sheet: SpreadsheetTableDefinition<Row>, rows: readonly Row[]): string {
+  return formatCsv(Object.keys(sheet.columns), toSheetRecords(sheet, rows));
+}
+
+/** Returns each row's cells by heading, rounded as the sheet definition specifies. */
+export function toSheetRecords<Row>(
   {columns, numberFormats: formats}: SpreadsheetTableDefinition<Row>,
   rows: readonly Row[]
-): string {
+): Record<string, CsvCell>[] {
   const roundCell = (name: string, value: CsvCell): CsvCell => {
     const format = formats[name];
     if (typeof value !== "number" || !format) return value;
@@ -43,12 +48,11 @@ export function formatSheetCsv<Row>(
     return decimals === 2 && value >= 0 ? value.toFixed(2) : Number(value.toFixed(decimals));
   };
 
-  const records = rows.map((row) =>
+  return rows.map((row) =>
     Object.fromEntries(
       Object.entries(columns).map(([name, column]) => [name, roundCell(name, getPlannedCellValue(column(row)))])
     )
   );
-  return formatCsv(Object.keys(columns), records);
 }
 
 /**

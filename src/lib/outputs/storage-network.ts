@@ -1,6 +1,5 @@
-// Exports the storage and network tables, for the BOM and for the end of the forecast, as CSV and as workbook sheets.
+// Defines the workbook's storage and network sheets, for the BOM and for the end of the forecast.
 
-import {sort} from "d3-array";
 import {
   describeGoverningEtcdTarget,
   findScalingGuideDiskTargets,
@@ -8,20 +7,17 @@ import {
   type ScalingGuideDiskTargets,
   selectThroughputField
 } from "../analyses/bom/disk-targets.js";
-import {type DiskVerdicts, judgeUserDisk, type UserDisk} from "../analyses/bom/disk-verdict.js";
 import {endpointItemNames, listEndpointRows} from "../analyses/bom/endpoints.js";
 import {listNetworkRows, type NetworkRow} from "../analyses/bom/network.js";
 import {type EtcdDiskTargets, getEtcdDiskTargets} from "../analyses/bom/prerequisites.js";
 import {listVolumeRows, storageClassNames, type VolumeRow} from "../analyses/bom/storage.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
-import {type Currency, getDisplayCurrency} from "../common/text/currency.js";
+import type {Currency} from "../common/text/currency.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
-import type {PlanBomLine} from "../model/base/bill.js";
 import {roundUpQuantity} from "../model/cost/disk-size.js";
 import {type BomPlan, withoutOrder} from "../model/plan/bom-plan.js";
-import type {Plan} from "../model/plan/plan.js";
 import {findSizedDate} from "../notices/summary.js";
-import {formatSheetCsv, type SpreadsheetTableDefinition} from "./sheet.js";
+import type {SpreadsheetTableDefinition} from "./sheet.js";
 
 /** The plan for the fleet on one ISO date. */
 export interface DatedPlan {
@@ -41,49 +37,28 @@ export function listPlansToExport({bomPlan, growth, months}: GrowthForecast): Da
   return [{period: date ? "First order" : "Today", date: date ?? growth.today, bomPlan}, ...end];
 }
 
-/** The fio command that tests an etcd disk, and the results that pass. */
-export interface DiskTestText {
-  readonly command: string;
-  readonly criteria: string;
-}
-
-/** What the storage CSV adds to the rows of etcd's disks. */
-export interface EtcdDiskCheck {
-  readonly describeTest: (plan: Plan, line: PlanBomLine) => DiskTestText;
-  readonly userDisk?: UserDisk | undefined;
-}
-
 interface StorageSheetRow extends Dated<VolumeRow>, EtcdDiskTargets {
   readonly minWriteMBps: number | null | undefined;
   readonly guide?: ScalingGuideDiskTargets | undefined;
   readonly governingTarget?: string;
-  readonly verdicts?: DiskVerdicts | undefined;
-  readonly test?: DiskTestText | undefined;
 }
 
-export function listDatedStorageRows(
-  plans: readonly DatedPlan[],
-  catalog: Catalog,
-  check?: EtcdDiskCheck
-): StorageSheetRow[] {
+export function listDatedStorageRows(plans: readonly DatedPlan[], catalog: Catalog): StorageSheetRow[] {
   return plans.flatMap(({bomPlan, ...date}) => {
     const plan = bomPlan.ordered;
     const etcd = {
       guide: isComparedWithScalingGuide(plan) ? findScalingGuideDiskTargets(bomPlan.today.tier.id, catalog) : undefined,
-      governingTarget: describeGoverningEtcdTarget(plan),
-      verdicts: check?.userDisk && judgeUserDisk(check.userDisk, bomPlan, catalog)
+      governingTarget: describeGoverningEtcdTarget(plan)
     };
     return listVolumeRows(plan, catalog).map((row) => ({
       ...date,
       ...row,
       minWriteMBps: row.line?.[selectThroughputField(row.line)],
       ...(row.line && getEtcdDiskTargets([row.line], plan)),
-      ...(row.line?.hostsEtcd && {...etcd, test: check?.describeTest(plan, row.line)})
+      ...(row.line?.hostsEtcd && etcd)
     }));
   });
 }
-
-const GOVERNING_TARGET = "Governing etcd target";
 
 export const storageSheet: SpreadsheetTableDefinition<StorageSheetRow> = {
   columns: {
@@ -111,7 +86,7 @@ export const storageSheet: SpreadsheetTableDefinition<StorageSheetRow> = {
     "Min. write MB/s per disk": (row) => row.minWriteMBps,
     "NKP guide min. IOPS": (row) => row.guide?.iops?.value,
     "NKP guide max. p99 latency (ms)": (row) => row.guide?.latency?.value,
-    [GOVERNING_TARGET]: (row) => row.governingTarget
+    "Governing etcd target": (row) => row.governingTarget
   },
   numberFormats: {
     Disks: "whole",
@@ -127,21 +102,6 @@ export const storageSheet: SpreadsheetTableDefinition<StorageSheetRow> = {
     "Min. write IOPS per disk": "whole"
   }
 };
-
-const diskCheckColumns: SpreadsheetTableDefinition<StorageSheetRow>["columns"] = {
-  "Your disk vs. requirement": (row) => row.verdicts?.plan.text,
-  "Your disk vs. NKP guide": (row) => row.verdicts?.guide?.text,
-  "Acceptance test (never on a disk that etcd is using)": (row) => row.test?.command,
-  "Pass criteria": (row) => row.test?.criteria
-};
-
-/** Formats one row per volume and region as CSV. With `check`, the file also has the disk verdicts and the fio test. */
-export function formatStorageCsv(plans: readonly DatedPlan[], catalog: Catalog, check?: EtcdDiskCheck): string {
-  // The newest column comes last, so that released columns keep their positions.
-  const entries = Object.entries({...storageSheet.columns, ...(check && diskCheckColumns)});
-  const columns = Object.fromEntries(sort(entries, ([heading]) => heading === GOVERNING_TARGET));
-  return formatSheetCsv({...storageSheet, columns}, listDatedStorageRows(plans, catalog, check));
-}
 
 /** A link with its bandwidth, or a network resource with its quantity and monthly cost in USD. */
 interface NetworkSheetRow extends Partial<NetworkRow> {
@@ -184,10 +144,4 @@ export function defineNetworkSheet({code, rate}: Currency): SpreadsheetTableDefi
     },
     numberFormats: {"Average (Mbit/s)": "rate", "Peak (Mbit/s)": "rate", Quantity: "whole", [monthly]: "usd"}
   };
-}
-
-/** Formats the links, load balancers and addresses as CSV, in the display currency of the first plan. */
-export function formatNetworkCsv(plans: readonly DatedPlan[], catalog: Catalog): string {
-  const currency = getDisplayCurrency(plans[0]?.bomPlan.inputs ?? {});
-  return formatSheetCsv(defineNetworkSheet(currency), listDatedNetworkRows(plans, catalog));
 }

@@ -24,11 +24,9 @@ import {
   buildInstallerColumn,
   buildShortfallColumn
 } from "./bom.js";
-import {type buildPurchaseOrderRows, defineQuoteSheet} from "./order.js";
-import {renderItemText} from "./order-row.js";
+import {type OrderTexts, renderItemText} from "./order-row.js";
 import {definePurchaseSheet, getPurchasesTitle, listDueCells} from "./purchases.js";
-import {buildQuoteRequestRows} from "./quote-request.js";
-import {sortBomColumns} from "./released/bom-columns.js";
+import {buildQuoteRequestRows, defineQuoteSheet} from "./quote-request.js";
 import {defineScheduleSheet} from "./schedule.js";
 import {buildExcelRows, excelFormulaResultCachePlugin} from "./sheet.js";
 import {
@@ -113,16 +111,13 @@ function buildBomRows(purchases: readonly Purchase[], forecast: GrowthForecast, 
 
   return buildExcelRows<BomLine>(
     {
-      columns: sortBomColumns(
-        {
-          ...buildBomColumns(currency),
-          ...buildShortfallColumn(lines),
-          ...buildInstallerColumn(lines),
-          ...(purchases.some(isHardwarePurchase) && buildCostNoteColumn(purchases)),
-          ...buildExistingColumn(lines)
-        },
-        currency.code
-      ),
+      columns: {
+        ...buildBomColumns(currency),
+        ...buildShortfallColumn(lines),
+        ...buildInstallerColumn(lines),
+        ...(purchases.some(isHardwarePurchase) && buildCostNoteColumn()),
+        ...buildExistingColumn(lines)
+      },
       numberFormats: {...numberFormats, "Object storage (TB)": "tenths"},
       products,
       sums
@@ -201,20 +196,14 @@ function buildAssumptionRows(bomPlan: BomPlan, forecast: GrowthForecast, permali
 }
 
 /** Builds a request-for-quote workbook in which a vendor enters prices. It reveals no expected price or budget. */
-export function buildQuoteRequestWorkbook(...orderArgs: Parameters<typeof buildPurchaseOrderRows>): Promise<Blob> {
-  const [
-    {
-      ordered: {cost, scenario}
-    },
-    ,
-    texts
-  ] = orderArgs;
+export function buildQuoteRequestWorkbook(forecast: GrowthForecast, texts: OrderTexts): Promise<Blob> {
+  const {cost, scenario} = forecast.bomPlan.ordered;
   const currency = getDisplayCurrency(scenario);
   const terms = renderItemText(texts, "quote/terms", {
     currency: currency.code,
     buysServers: Boolean(cost?.hosts.length)
   });
-  const rows = buildQuoteRequestRows(...orderArgs);
+  const rows = buildQuoteRequestRows(forecast, texts);
   const data: Row[] = [
     ...buildExcelRows(defineQuoteSheet(rows, currency), rows),
     [],

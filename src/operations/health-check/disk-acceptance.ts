@@ -5,7 +5,7 @@ import {formatNumber} from "../../lib/common/text/format.js";
 import type {PlanBomLine} from "../../lib/model/base/bill.js";
 import {findNumericPerformanceTarget} from "../../lib/model/demand/targets.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
-import type {DiskTestText} from "../../lib/outputs/storage-network.js";
+import type {DiskTestText} from "../../lib/outputs/tables/storage.js";
 import {buildFioCommand} from "./fio.js";
 import type {HealthCheckDefinitions} from "./tables.js";
 

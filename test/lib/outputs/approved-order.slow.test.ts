@@ -17,13 +17,14 @@ import type {Approval} from "../../../src/lib/inputs/scenario/approval.js";
 import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
 import {validateScenario} from "../../../src/lib/inputs/scenario/file.js";
 import {applyLegacyDefaults} from "../../../src/lib/inputs/scenario/legacy-defaults.js";
-import {formatPurchaseOrderCsv} from "../../../src/lib/outputs/order.js";
+import {buildFirstOrderRows} from "../../../src/lib/outputs/order-items.js";
 import type {PurchaseOrderRow} from "../../../src/lib/outputs/order-row.js";
 import {buildQuoteRequestRows} from "../../../src/lib/outputs/quote-request.js";
 import {formatScheduleCsv} from "../../../src/lib/outputs/schedule.js";
 import {getCatalog} from "../../sizing-properties/fleets.js";
 import {cliFiles} from "../../support/cli-files.js";
 import {LIGHT_NKP} from "../../support/nkp.js";
+import {readPurchaseCsv} from "../../support/tables.js";
 
 const texts = cliFiles().loadOperationsTables().orders;
 const forecast = (input: ScenarioInput, today = "2026-12-29") => forecastGrowth(input, getCatalog(input), today);
@@ -32,17 +33,21 @@ const approve = (input: ScenarioInput, today?: string): ScenarioInput =>
 
 function listFiles(input: ScenarioInput, today?: string) {
   const result = forecast(input, today);
-  const args = [result.bomPlan, result.catalog, texts, result] as const;
   return {
     result,
-    order: csvParse(formatPurchaseOrderCsv(...args).slice(1)),
-    quote: buildQuoteRequestRows(...args),
+    order: readPurchaseCsv(result),
+    quote: buildQuoteRequestRows(result, texts),
     schedule: csvParse(formatScheduleCsv(buildOrderSchedule(result), USD).slice(1))
   };
 }
 
 const total = (rows: readonly Record<string, string>[], column: string) =>
-  Math.round(sum(rows, (row) => (row.List === "total" ? 0 : Number(row[column]))));
+  Math.round(sum(rows, (row) => Number(row[column])));
+const readTotal = (rows: readonly Record<string, string>[], name: string) =>
+  total(
+    rows.filter(({Item}) => Item === name),
+    "Upfront (USD)"
+  );
 const countQuoted = (input: ScenarioInput, today?: string) =>
   sum(listFiles(input, today).quote, ({item, quantity}) => (item === "Server" ? quantity : 0));
 
@@ -65,24 +70,15 @@ describe.each<[string, ScenarioInput]>([
     const unmark = ({list, approval, ...row}: PurchaseOrderRow) => row;
     expect(after.quote.map(unmark)).toEqual(before.quote.map(unmark));
     expect(after.quote[0]?.approval?.date).toBe("2026-12-29");
-    expect(after.order.filter(({List}) => List === "order")).toEqual([]);
+    expect(buildFirstOrderRows(after.result, texts).filter(({list}) => list === "order")).toEqual([]);
   });
 
   test("counts the upfront payment once in each file", () => {
     const usd = Math.round(Number(before.result.money?.atStart));
-    expect([total(after.order, "Approved upfront (USD)"), total(after.order, "Paid at the start (USD)")]).toEqual([
-      usd,
-      0
-    ]);
+    expect([readTotal(after.order, "Total approved"), readTotal(after.order, "Total to order now")]).toEqual([usd, 0]);
     expect(total(after.schedule, "Approved upfront (USD)")).toBe(usd);
     expect(total(after.schedule, "Upfront (USD)")).toBe(Math.round(Number(before.result.money?.later)));
     expect(buildOrderTable(after.result).approved?.upfront).toBeCloseTo(usd, 0);
-  });
-
-  test("needs no adjustment row without growth", () => {
-    const flat = {...input, growthPercent: 0};
-    for (const {order} of [listFiles(flat), listFiles(approve(flat))])
-      expect(order.filter(({Item}) => Item?.startsWith("Adjustment"))).toEqual([]);
   });
 });
 
@@ -127,7 +123,7 @@ const released = ["0.5.0", "0.6.0", "0.7.0", "0.8.0"].flatMap(
 
 test.each(released)("approval %# from an earlier release stays in the files", (input) => {
   const {order: items} = input.approved as Approval;
-  const {order, quote, schedule} = listFiles(input);
+  const {order, quote, schedule} = listFiles({...input, currency: {}});
   const countMachines = (rows: readonly {unit?: string; quantity?: number}[]) =>
     sum(rows, ({unit = "", quantity = 0}) =>
       /servers|VMs|instances|nodes|machines/.test(unit) ? Math.max(0, quantity) : 0
@@ -136,7 +132,7 @@ test.each(released)("approval %# from an earlier release stays in the files", (i
   expect(schedule.filter(({Status}) => Status).map((row) => Number(row["Added quantity"]))).toEqual(
     items.map(({quantity}) => quantity)
   );
-  expect(total(order, "Approved upfront (USD)")).toBe(Math.round(sum(items, ({upfront}) => upfront)));
+  expect(readTotal(order, "Total approved")).toBe(Math.round(sum(items, ({upfront}) => upfront)));
   // A vendor quotes servers, but not the VMs on them.
   const servers = items.filter(({unit}) => unit === "servers");
   expect(countMachines(quote.filter(({approval, item}) => approval && !/support/i.test(item ?? "")))).toBe(
@@ -171,7 +167,7 @@ test.each<[ScenarioInput, RegExp]>([
   [{server: ["16x32"]}, /node needs .* a server has/]
 ])("the order files start with a warning for %j", (choice, message) => {
   const {order, quote} = listFiles({...fleet, hosts: "new", ...choice});
-  expect(order[0]?.Specification).toMatch(message);
+  expect(order[0]?.Notes).toMatch(message);
   expect(quote[0]?.specification).toMatch(message);
 });
 

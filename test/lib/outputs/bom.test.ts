@@ -1,15 +1,14 @@
-import {csvParse, sum} from "d3";
+import {sum} from "d3";
 import {describe, expect, test} from "vitest";
-import {buildBom} from "../../../src/lib/analyses/bom/bom.js";
-import {formatBomAsCsv} from "../../../src/lib/outputs/bom.js";
+import {withoutOrder} from "../../../src/lib/model/plan/bom-plan.js";
+import {buildBomTable} from "../../../src/lib/outputs/tables/bom.js";
+import {readBomCsv, readTableCsv} from "../../support/tables.js";
 import {bomScenarios, buildPricedPlan} from "../analyses/bom/plans.js";
-
-const parse = (csv: string) => csvParse(csv.slice(1));
 
 describe.each(bomScenarios)("BOM CSV for %s", (_, input) => {
   const plan = buildPricedPlan(input);
-  const rows = parse(formatBomAsCsv(buildBom(plan)));
-  const columns = rows.columns.filter((column) => column !== "Installation");
+  const rows = readBomCsv(plan);
+  const columns = rows.columns.slice(0, rows.columns.findIndex((column) => column.startsWith("Amortized")) + 1);
   const total = (column: string) => sum(rows, (row) => Number(row[column]));
   const [[code, rate] = ["USD", 1]] = Object.entries(input.currency ?? {});
 
@@ -20,7 +19,7 @@ describe.each(bomScenarios)("BOM CSV for %s", (_, input) => {
     );
   });
 
-  test("ends with cost columns that add up to the plan's costs", () => {
+  test("has cost columns that add up to the plan's costs", () => {
     const headings = ["Upfront", "Monthly", "Amortized monthly"].map((name) => `${name} (${code})`);
     const {upfront, eachMonth, month} = plan.cost ?? {};
 
@@ -43,24 +42,22 @@ describe.each(bomScenarios)("BOM CSV for %s", (_, input) => {
 describe("BOM CSV", () => {
   test("names the new servers that the VMs run on", () => {
     const plan = buildPricedPlan({clusters: 60, provider: "metal3"});
-    const [row] = parse(formatBomAsCsv(buildBom(plan)));
+    const [row] = readBomCsv(plan);
 
-    expect(row?.Scope).toBe("Required today");
+    expect(row?.["Sized for"]).toBe("60 clusters today");
     expect(row?.["Runs on"]).toContain(`${plan.provisioned?.orders[0]?.count.plan} new servers in `);
   });
 
-  test("lists overridden assumptions in an added last column", () => {
-    const rows = parse(
-      formatBomAsCsv(buildBom(buildPricedPlan({clusters: 60, overrides: {"limit/prism-vms": 25_000}})))
-    );
+  test("lists overridden assumptions in an added column", () => {
+    const rows = readBomCsv(buildPricedPlan({clusters: 60, overrides: {"limit/prism-vms": 25_000}}));
 
-    expect(rows.columns.at(-1)).toBe("Overrides");
+    expect(rows.columns.at(-2)).toBe("Overrides");
     expect(rows[0]?.Overrides).toMatch(/prism-vms.*25,?000/);
   });
 
   test.each(["=1+1", "+1+1", "-1+1", "@SUM(A1)"])("escapes the region name %s to prevent formula injection", (name) => {
-    const bom = buildBom(buildPricedPlan({clusters: 60}));
-    const [row] = parse(formatBomAsCsv({...bom, lines: bom.lines.map((line) => ({...line, region: name}))}));
+    const table = buildBomTable({bomPlan: withoutOrder(buildPricedPlan({clusters: 60}))}, "2027-01-01");
+    const [row] = readTableCsv({...table, rows: table.rows.map((each) => ({...each, Region: name}))});
 
     expect(row?.Region).toBe(`'${name}`);
   });

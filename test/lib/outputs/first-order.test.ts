@@ -1,6 +1,5 @@
 // Checks that the BOM, the order files and the cost pages agree about a plan's orders.
 
-import {csvParse} from "d3-dsv";
 import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../src/lib/analyses/bom/bom.js";
 import {listPurchases} from "../../../src/lib/analyses/bom/purchases.js";
@@ -12,9 +11,9 @@ import {getOrder} from "../../../src/lib/analyses/growth/orders/schedule.js";
 import {buildOrderTable} from "../../../src/lib/analyses/growth/orders/table.js";
 import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
-import {formatBomAsCsv} from "../../../src/lib/outputs/bom.js";
 import {pricedCatalog} from "../../support/library.js";
 import {LIGHT_NKP} from "../../support/nkp.js";
+import {readPurchaseCsv} from "../../support/tables.js";
 
 const TODAY = "2026-12-15";
 const onprem = await pricedCatalog("onprem");
@@ -41,11 +40,11 @@ describe("the first order", () => {
     expect(servers).toMatchObject({orderBy: TODAY, neededBy: "2027-03-15"});
   });
 
-  test("stays in the BOM CSV once it is approved", () => {
+  test("stays in the purchase list once it is approved", () => {
     const input: ScenarioInput = {hosts: "new", serverCount: ["5"]};
     const result = forecast({...input, ...approvePlan(forecast(input))});
-    const csv = formatBomAsCsv(buildBom(result.current), listPurchases(result.current, onprem, getFirstOrder(result)));
-    expect(csvParse(csv.slice(1))[0]).toMatchObject({"Order quantity": "0", "Approved quantity": "5"});
+    expect(readPurchaseCsv(result)[0]).toMatchObject({Item: "Server", Quantity: "5"});
+    expect(listPurchases(result.current, onprem, getFirstOrder(result))[0]).toMatchObject({quantity: 0, approved: 5});
   });
 
   test.each([{name: "uk", priceRegion: "uksouth"}, {name: "UK South"}])(

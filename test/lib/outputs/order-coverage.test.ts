@@ -3,10 +3,10 @@ import {describe, expect, test} from "vitest";
 import {forecastGrowth} from "../../../src/lib/analyses/growth/forecast.js";
 import {parseScenarioQuery} from "../../../src/lib/inputs/scenario/link.js";
 import {withFleetSize} from "../../../src/lib/model/fleet/projection.js";
-import {planBom} from "../../../src/lib/model/plan/bom-plan.js";
 import {getPlanHardwareTotals} from "../../../src/lib/model/plan/hardware.js";
 import {type Plan, plan} from "../../../src/lib/model/plan/plan.js";
-import {buildPurchaseOrderRows, type PurchaseOrderRow} from "../../../src/lib/outputs/order.js";
+import {buildFirstOrderRows} from "../../../src/lib/outputs/order-items.js";
+import type {PurchaseOrderRow} from "../../../src/lib/outputs/order-row.js";
 import {listReleasedPurchases} from "../../../src/lib/outputs/released/purchases.js";
 import {operations, pricedCatalog} from "../../support/library.js";
 
@@ -18,7 +18,7 @@ function buildOrder(query: string) {
   const {input, problems} = parseScenarioQuery(`?${query}&basis=demand&v=8`, catalog);
   expect(problems).toEqual([]);
   const forecast = forecastGrowth(input, catalog, "2026-12-28");
-  return {forecast, rows: buildPurchaseOrderRows(planBom(input, catalog), catalog, operations.orders, forecast)};
+  return {forecast, rows: buildFirstOrderRows(forecast, operations.orders)};
 }
 
 /** Adds up the first order as its reader would, from the quantities and specifications. */
@@ -35,7 +35,7 @@ function sumFirstOrder(rows: readonly PurchaseOrderRow[]) {
   };
 }
 
-describe("the order list on existing hosts", () => {
+describe("the first order on existing hosts", () => {
   test("orders what a growing retailer requires at the end of its first quarter", () => {
     const {forecast, rows} = buildOrder(RETAILER);
     const {fleet} = forecast.months[3] ?? expect.unreachable();
@@ -71,7 +71,7 @@ describe("the order list on existing hosts", () => {
 
   test("adds nothing for a fleet that does not grow", () => {
     const {rows} = buildOrder("clusters=300&to=300&by=2029-01");
-    expect(rows.filter(({item}) => /^(CPU|RAM|Disk|Adjustment)/.test(item))).toEqual([]);
+    expect(rows.filter(({item}) => /^(CPU|RAM|Disk)/.test(item))).toEqual([]);
   });
 
   test("covers the peak during a scale-out", () => {

@@ -3,55 +3,49 @@ import * as fc from "fast-check";
 import {strFromU8, unzipSync} from "fflate";
 import {readSheet} from "read-excel-file/node";
 import {describe, expect, test} from "vitest";
-import {forecastGrowth} from "../../../src/lib/analyses/growth/forecast.js";
+import {forecastGrowth, type GrowthForecast} from "../../../src/lib/analyses/growth/forecast.js";
+import {buildOrderSchedule} from "../../../src/lib/analyses/growth/orders/table.js";
+import {USD} from "../../../src/lib/common/text/currency.js";
 import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
 import {initialExampleScenario} from "../../../src/lib/inputs/scenario/scale-tiers.js";
 import {resolvePriceBookId} from "../../../src/lib/inputs/scenario/scenario.js";
 import {addMonths} from "../../../src/lib/model/base/forecast-dates.js";
-import {planBom} from "../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
-import {buildPurchaseOrderRows, formatPurchaseOrderCsv} from "../../../src/lib/outputs/order.js";
+import {buildFirstOrderRows} from "../../../src/lib/outputs/order-items.js";
+import {buildQuoteRequestRows, defineQuoteSheet} from "../../../src/lib/outputs/quote-request.js";
+import {formatSheetCsv} from "../../../src/lib/outputs/sheet.js";
 import {buildQuoteRequestWorkbook} from "../../../src/lib/outputs/workbooks.js";
 import {operations} from "../../support/library.js";
 import {fixedMachineLimit} from "../../support/machine-limit.js";
 import {catalogs as books} from "../../support/priced.js";
 import {scenario, withServices} from "../../support/scenarios.js";
+import {readPurchaseCsv} from "../../support/tables.js";
 import {tries} from "../../support/tries.js";
 
 const TODAY = "2026-12-21";
 // Adding 0 turns -0, which is zero units of a negative price, into 0.
 const inCents = (usd: unknown) => Math.round(100 * Number(usd ?? 0)) + 0;
 
-function buildOrderInputs(input: ScenarioInput, horizon = 1) {
-  const catalog = books[resolvePriceBookId(input)];
-  return [
-    planBom(input, catalog),
-    catalog,
-    operations.orders,
-    forecastGrowth({...input, horizon}, catalog, TODAY)
-  ] as const;
-}
+const forecastOrder = (input: ScenarioInput, horizon = 1): GrowthForecast =>
+  forecastGrowth({...input, horizon}, books[resolvePriceBookId(input)], TODAY);
+const listRows = (forecast: GrowthForecast, neededBy?: string) =>
+  buildFirstOrderRows(forecast, operations.orders, neededBy);
+const buildQuote = (forecast: GrowthForecast) => buildQuoteRequestWorkbook(forecast, operations.orders);
 
 /** Rounds to cents like a spreadsheet's ROUND: to 15 significant digits first, then halves away from zero. */
 const roundToCents = (usd: number) => Math.sign(usd) * Math.round(Number(Math.abs(100 * usd).toPrecision(15))) + 0;
 
 describe("the totals of the exported list of items to order", () => {
-  test("match the plan's cost to the cent for any scenario", async () => {
+  test("multiply out, and match the upfront payment to the cent for any scenario", async () => {
     await fc.assert(
       fc.property(scenario, (input) => {
-        const order = buildOrderInputs(input);
-        const {cost} = order[0].ordered;
-        const rows = buildPurchaseOrderRows(...order);
-        for (const {quantity = 0, ...row} of rows.slice(0, -1))
+        const order = forecastOrder(input);
+        const rows = listRows(order);
+        for (const {quantity = 0, ...row} of rows)
           expect(
             [row.unitPrice, row.unitUpfront, row.unitEachMonth].map((price = 0) => roundToCents(quantity * price))
           ).toEqual([row.month, row.upfront, row.eachMonth].map(inCents));
-        for (const key of ["month", "upfront", "eachMonth"] as const) {
-          // The upfront payment includes the servers for growth.
-          const paid = key === "upfront" ? order[3].money?.atStart : cost?.[key].plan;
-          expect(rows.at(-1)?.[key]).toBe(paid);
-          expect(sum(rows.slice(0, -1), (row) => inCents(row[key]))).toBe(inCents(paid));
-        }
+        expect(sum(rows, ({upfront}) => inCents(upfront))).toBe(inCents(order.money?.atStart));
       }),
       {numRuns: tries(60), examples: [[withServices]]}
     );
@@ -76,31 +70,31 @@ describe("a Hetzner plan whose metrics would fit on the servers' disks", () => {
     expect(volume?.month).toEqual({low: 145.12, plan: 145.12, high: 485.97});
   });
 
-  test("has the volumes on its order list", () => {
-    const rows = buildPurchaseOrderRows(...buildOrderInputs(input));
+  test("has the volumes in its order", () => {
+    const rows = listRows(forecastOrder({...input, growthPercent: 0}));
 
     expect(rows.map(({item}) => item)).toContain("Volume");
     // The order has 28 × ccx53, 10 × ccx43, 3 × ccx33, 3 × cpx62 and 3 load balancers, at list price. Each management
     // cluster also has 5 × 430 GiB of volumes for metrics and 4 × 150 GiB for the platform.
-    expect(rows.at(-1)?.month).toBeCloseTo(17_643.02 + 3_262.58 + 492.03 + 461.93 + 26.52 + 2 * (145.12 + 40.5), 2);
+    expect(sum(rows, ({month}) => month)).toBeCloseTo(
+      17_643.02 + 3_262.58 + 492.03 + 461.93 + 26.52 + 2 * (145.12 + 40.5),
+      2
+    );
   });
 });
 
 describe("the purchase order export", () => {
-  test("labels custom costs as user-entered, regardless of their names", () => {
-    const rows = buildPurchaseOrderRows(
-      ...buildOrderInputs({clusters: 20, ownCosts: {support: 300}, oneTimeCosts: {installation: 4_000}})
-    );
+  test("labels a one-time cost as user-entered, regardless of its name", () => {
+    const rows = listRows(forecastOrder({clusters: 20, oneTimeCosts: {installation: 4_000}}));
     expect(rows.filter(({specification}) => specification === "cost that you entered")).toMatchObject([
-      {unit: "once", eachMonth: 0, upfront: 4_000, list: "other"},
-      {unit: "month", eachMonth: 300, upfront: 0, list: "other"}
+      {unit: "once", eachMonth: 0, upfront: 4_000, list: "other"}
     ]);
   });
 
   test.each(["metal3", "nutanix", "aws"] as const)(
     "specifies etcd's sequential IOPS and throughput on %s",
     (provider) => {
-      const rows = buildPurchaseOrderRows(...buildOrderInputs({clusters: 300, provider}));
+      const rows = listRows(forecastOrder({clusters: 300, provider}));
       expect(
         rows.filter(({specification}) => specification?.includes("500 sequential IOPS and 100 MB/s"))
       ).toHaveLength(1);
@@ -108,14 +102,14 @@ describe("the purchase order export", () => {
   );
 
   test("lists one Nutanix Prism Central instance for three management clusters with 6,000 VMs", () => {
-    const rows = buildPurchaseOrderRows(...buildOrderInputs({clusters: 300, layout: "multi", managementClusters: 3}));
-    expect(rows.filter(({item}) => item === "Prism Central")).toMatchObject([{quantity: 1, list: "other"}]);
+    const rows = readPurchaseCsv(forecastOrder({clusters: 300, layout: "multi", managementClusters: 3}));
+    expect(rows.filter(({Item}) => Item === "Prerequisite: Prism Central")).toMatchObject([{Quantity: "1"}]);
   });
 
   const metal = {clusters: 300, provider: "metal3", hosts: "new", serverSize: "64-cores"} as const;
 
   test("lists the servers and network parts to order separately from running costs", () => {
-    const rows = buildPurchaseOrderRows(...buildOrderInputs(metal));
+    const rows = listRows(forecastOrder(metal));
     const [server, ...others] = rows.filter(({list}) => list === "order");
     const servers = server?.quantity ?? 0;
     expect(server?.specification).toMatch(
@@ -127,9 +121,7 @@ describe("the purchase order export", () => {
       ["Switch", 2, undefined],
       ["Network cable", 2 * servers, undefined]
     ]);
-    const otherCosts = rows.filter(({list}) => list === "other");
-    expect(otherCosts.map(({item}) => item)).toEqual(expect.arrayContaining(["Electricity", "Rack space"]));
-    expect(otherCosts.at(-1)?.specification).toMatch(/switches and cables; Hypervisor.*; Racks/);
+    expect(rows.filter(({list}) => list === "other")).toEqual([]);
   });
 
   test("lists a custom server with the user's specification, and its support as a separate item", () => {
@@ -139,123 +131,97 @@ describe("the purchase order export", () => {
       "onprem/server-usd": 20_000,
       "onprem/support-rate": 0.1
     };
-    const [server, support] = buildPurchaseOrderRows(...buildOrderInputs({...metal, prices}));
+    const [server, support] = listRows(forecastOrder({...metal, prices}));
     expect(server?.specification).toMatch(/^32 cores, 1,024 GiB RAM.*60 months of .*support, listed separately/);
     expect(support).toMatchObject({item: "Support", list: "order", unitEachMonth: expect.closeTo(2_000 / 12, 2)});
   });
 
   test("orders servers three months before they are needed", () => {
-    const order = buildOrderInputs({...metal, to: 5_000, by: "2028-12-01"});
-    const rows = buildPurchaseOrderRows(...order);
-    const {orderBy, neededBy} = order[3].orders.find(({kind}) => kind === "server") ?? {};
+    const order = forecastOrder({...metal, to: 5_000, by: "2028-12-01"});
+    const rows = listRows(order);
+    const {orderBy, neededBy} = order.orders.find(({kind}) => kind === "server") ?? {};
     expect(rows[0]).toMatchObject({orderBy, neededBy});
-    expect(buildPurchaseOrderRows(...buildOrderInputs({...metal, startsOnDelivery: true}))[0]).toMatchObject({
+    expect(listRows(forecastOrder({...metal, startsOnDelivery: true}))[0]).toMatchObject({
       orderBy: "2027-01-01",
       neededBy: "2027-04-01"
     });
-    expect(buildPurchaseOrderRows(...order, "2027-09-15")[0]).toMatchObject({
+    expect(listRows(order, "2027-09-15")[0]).toMatchObject({
       orderBy: "2027-06-15",
       neededBy: "2027-09-15"
     });
-    const purchases = rows.filter(({list}) => list === "later");
-    const later = purchases.filter(({item, orderBy = ""}) => item === "Later: Server" && orderBy > TODAY);
+    const later = buildOrderSchedule(order).filter(({kind, orderBy}) => kind === "server" && orderBy > TODAY);
     expect(later.length).toBeGreaterThan(0);
     for (const {orderBy = "", neededBy} of later) expect(addMonths(orderBy, 3)).toBe(neededBy);
   });
 
   test("orders cloud instances on the day they are needed", () => {
-    expect(buildPurchaseOrderRows(...buildOrderInputs({clusters: 60, provider: "aws"}))[0]).toMatchObject({
+    expect(listRows(forecastOrder({clusters: 60, provider: "aws"}))[0]).toMatchObject({
       orderBy: "2027-01-01",
       neededBy: "2027-01-01"
     });
   });
 
   test("orders additional hosts upfront if the existing hosts are insufficient", () => {
-    const order = buildOrderInputs({clusters: 60, ownHosts: {hosts: 2, cores: 64, memoryGiB: 512}});
-    const rows = buildPurchaseOrderRows(...order);
+    const order = forecastOrder({clusters: 60, ownHosts: {hosts: 2, cores: 64, memoryGiB: 512}});
+    const rows = listRows(order);
     // Three etcd members require three hosts. One costs $4,000 + 64 × $85 + 512 × $35 + 3.84 × $750.
     expect(rows.find(({item}) => item === "Host")).toMatchObject({list: "order", quantity: 1, upfront: 30_240});
-    expect([rows.at(-1)?.upfront, order[3].money?.atStart]).toEqual([30_240, 30_240]);
+    expect([sum(rows, ({upfront}) => upfront), order.money?.atStart]).toEqual([30_240, 30_240]);
   });
 
   test("lists future purchases that add up to the forecast's future one-time costs", () => {
-    const order = buildOrderInputs({...metal, to: 5_000, by: "2028-12-01"});
-    const statedCosts = buildPurchaseOrderRows(...order).map(
-      ({specification = ""}) => /one-time cost of about \$([\d,]+)/.exec(specification)?.[1]
-    );
-    expect(sum(statedCosts, (usd) => Number(usd?.replaceAll(",", "")))).toBe(order[3].money?.later);
-    expect(order[3].money?.later).toBeGreaterThan(0);
+    const order = forecastOrder({...metal, to: 5_000, by: "2028-12-01"});
+    const later = buildOrderSchedule(order).filter(({month}) => month > 0);
+    expect(sum(later, ({upfront}) => upfront)).toBe(order.money?.later);
+    expect(order.money?.later).toBeGreaterThan(0);
   });
 
   const outgrowing = {...metal, clusters: 1_800, to: 12_000, by: "2030-01-01"} as const;
 
   test("adds servers to the first purchase order if growth requires them within the delivery lead time", () => {
-    const order = buildOrderInputs(outgrowing, 36);
-    const [
-      {
-        ordered: {cost}
-      },
-      ,
-      ,
-      {money}
-    ] = order;
-    const rows = buildPurchaseOrderRows(...order);
+    const order = forecastOrder(outgrowing, 36);
+    const {
+      plan: {cost},
+      money
+    } = order;
+    const rows = listRows(order);
     const servers = rows.filter(({list, unit}) => list === "order" && unit === "servers");
     expect(servers).toMatchObject([
       {item: "Server", quantity: money?.servers, upfront: money?.atStart, orderBy: TODAY}
     ]);
     expect(money?.atStart).toBeGreaterThan(Number(cost?.upfront.plan));
-    expect(rows.at(-1)?.upfront).toBe(money?.atStart);
+    expect(sum(rows, ({upfront}) => upfront)).toBe(money?.atStart);
     expect(rows.find(({item}) => item === "Network card")?.quantity).toBe(money?.servers);
   });
 
   test("includes quantities but no prices in the request-for-quote workbook", async () => {
-    const parts = unzipSync(
-      new Uint8Array(await (await buildQuoteRequestWorkbook(...buildOrderInputs(metal, 36))).arrayBuffer())
-    );
+    const parts = unzipSync(new Uint8Array(await (await buildQuote(forecastOrder(metal, 36))).arrayBuffer()));
     expect(Object.keys(parts).filter((path) => /sheet\d\.xml$/.test(path))).toHaveLength(1);
     const sheet = strFromU8(parts["xl/worksheets/sheet1.xml"] ?? new Uint8Array());
     expect(sheet).toMatch(/r="C2"[^>]*><v>4</);
     expect(sheet).toContain("<f>ROUND(C2*E2,2)</f>");
     expect(sheet).not.toMatch(/14700|58800/);
-    const order = buildOrderInputs(outgrowing, 36);
-    const large = unzipSync(new Uint8Array(await (await buildQuoteRequestWorkbook(...order)).arrayBuffer()));
+    const order = forecastOrder(outgrowing, 36);
+    const large = unzipSync(new Uint8Array(await (await buildQuote(order)).arrayBuffer()));
     expect(strFromU8(large["xl/worksheets/sheet1.xml"] ?? new Uint8Array())).toMatch(
-      new RegExp(`r="C2"[^>]*><v>${order[3].money?.servers}<`)
+      new RegExp(`r="C2"[^>]*><v>${order.money?.servers}<`)
     );
     expect(strFromU8(large["xl/sharedStrings.xml"] ?? new Uint8Array())).not.toContain("for growth");
   });
 });
 
-describe("BOM tiers and disk latency targets in the order list", () => {
+describe("BOM tiers and disk latency targets in the request for quote", () => {
   const LATENCY = "Max. p99 write latency (ms)";
-  const xl = buildOrderInputs(initialExampleScenario, 36);
-  const parse = (order: typeof xl) => csvParse(formatPurchaseOrderCsv(...order).slice(1));
-
-  test("the tier and latency columns come last, so existing columns keep their positions", () => {
-    expect(parse(xl).columns).toEqual([
-      "Item",
-      "Specification",
-      "Quantity",
-      "Unit",
-      "Unit price a month (USD)",
-      "Sum a month (USD)",
-      "Unit price at the start (USD)",
-      "Paid at the start (USD)",
-      "Place",
-      "Needed by",
-      "Order by",
-      "Paid each month (USD)",
-      "List",
-      "Tier",
-      LATENCY
-    ]);
-  });
+  const xl = forecastOrder(initialExampleScenario, 36);
+  const parse = (order: GrowthForecast) => {
+    const rows = buildQuoteRequestRows(order, operations.orders);
+    return csvParse(formatSheetCsv(defineQuoteSheet(rows, USD), rows).slice(1));
+  };
 
   test("VMs of the same size are listed separately if their BOM tiers differ", () => {
     const specification = "4 vCPU, 16 GiB RAM, 100 GiB disk, on existing hosts";
-    const sameSize = parse(buildOrderInputs({...initialExampleScenario, managementClusters: 6}, 1)).filter(
-      (row) => row.Place === "us-west" && row.Specification === specification
+    const sameSize = parse(forecastOrder({...initialExampleScenario, managementClusters: 6}, 1)).filter(
+      (row) => row.Location === "us-west" && row.Specification === specification
     );
 
     // Two management clusters with three control plane nodes each, and the fleet controller's three workers.
@@ -266,9 +232,7 @@ describe("BOM tiers and disk latency targets in the order list", () => {
   });
 
   test("the request-for-quote workbook states etcd's disk latency target", async () => {
-    const [headings = [], ...rows] = await readSheet(
-      Buffer.from(await (await buildQuoteRequestWorkbook(...xl)).arrayBuffer())
-    );
+    const [headings = [], ...rows] = await readSheet(Buffer.from(await (await buildQuote(xl)).arrayBuffer()));
     const etcd = rows.filter((row) => row.at(-2) === "Dedicated etcd");
 
     expect(headings.slice(-2)).toEqual(["Tier", LATENCY]);
@@ -277,7 +241,7 @@ describe("BOM tiers and disk latency targets in the order list", () => {
   });
 
   test("in a cloud, the latency target is on the volume and not on the instance", () => {
-    const rows = parse(buildOrderInputs({clusters: 300, provider: "aws", etcdNodes: "own"}));
+    const rows = parse(forecastOrder({clusters: 300, provider: "aws", etcdNodes: "own"}));
     const etcd = rows.filter(({Tier}) => Tier === "Dedicated etcd");
 
     expect(etcd.map((row) => [row.Unit, row[LATENCY]])).toEqual([
@@ -287,16 +251,15 @@ describe("BOM tiers and disk latency targets in the order list", () => {
   });
 
   test("every disk size is rounded to a multiple of 10 GiB", () => {
-    const sizes = [...formatPurchaseOrderCsv(...xl).matchAll(/([\d,]+) GiB (?:of )?disk/g)].map(([, size]) => size);
+    const sizes = [...JSON.stringify(parse(xl)).matchAll(/([\d,]+) GiB (?:of )?disk/g)].map(([, size]) => size);
 
     expect(sizes.length).toBeGreaterThan(10);
     expect(sizes.filter((size) => !size?.endsWith("0"))).toEqual([]);
   });
 
   test("management clusters that future growth requires are included", () => {
-    const outgrown = buildOrderInputs({...initialExampleScenario, ...fixedMachineLimit}, 36);
-    const later = parse(outgrown).filter(({List}) => List === "later");
-    const added = later.filter(({Item}) => Item === "Later: Management cluster");
-    expect(added.map(({Quantity}) => Quantity)).toEqual(["1", "1", "1"]);
+    const outgrown = forecastOrder({...initialExampleScenario, ...fixedMachineLimit}, 36);
+    const added = buildOrderSchedule(outgrown).filter(({kind, month}) => kind === "management-cluster" && month > 0);
+    expect(added.map(({quantity}) => quantity)).toEqual([1, 1, 1]);
   });
 });

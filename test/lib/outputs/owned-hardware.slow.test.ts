@@ -1,4 +1,4 @@
-// Checks that the BOM, the server table, the order list and the memo agree with the ledger once the user has hardware.
+// Checks that the BOM, the server table, the purchase list and the memo agree with the ledger once the user has hardware.
 
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
@@ -16,10 +16,10 @@ import {getFirstOrder} from "../../../src/lib/analyses/growth/orders/pending.js"
 import {getOrder} from "../../../src/lib/analyses/growth/orders/schedule.js";
 import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
 import {HYPERVISOR_LICENSE_PRICE_ID} from "../../../src/lib/model/cost/licenses.js";
-import {planBom, withoutOrder} from "../../../src/lib/model/plan/bom-plan.js";
+import {withoutOrder} from "../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
 import {listWarnings} from "../../../src/lib/notices/plan-notices.js";
-import {buildPurchaseOrderRows} from "../../../src/lib/outputs/order.js";
+import {buildFirstOrderRows} from "../../../src/lib/outputs/order-items.js";
 import {buildQuoteRequestRows} from "../../../src/lib/outputs/quote-request.js";
 import {getCatalog} from "../../sizing-properties/fleets.js";
 import {cliFiles} from "../../support/cli-files.js";
@@ -53,13 +53,11 @@ function expectAgreement(input: ScenarioInput): void {
   const bom = buildOrderBom({bomPlan: withoutOrder(planned), money});
   expect(sumBomLines(bom.lines).upfront).toBeCloseTo(upfront, 1);
 
-  const rows = buildPurchaseOrderRows(withoutOrder(planned), catalog, texts, result);
-  const items = rows.filter(({list}) => list !== "total");
-  expect(sum(items, (row) => row.upfront)).toBeCloseTo(upfront, 1);
-  expect(sum(items, (row) => row.eachMonth)).toBeCloseTo(Number(money?.eachMonth), 1);
-  expect(rows.at(-1)?.upfront).toBeCloseTo(upfront, 1);
+  const rows = buildFirstOrderRows(result, texts);
+  expect(sum(rows, (row) => row.upfront)).toBeCloseTo(upfront, 1);
+  expect(sum(bom.lines, (line) => line.monthly)).toBeCloseTo(Number(money?.eachMonth), 1);
 
-  const quote = buildQuoteRequestRows(withoutOrder(planned), catalog, texts, result).filter(({approval}) => !approval);
+  const quote = buildQuoteRequestRows(result, texts).filter(({approval}) => !approval);
   const servers = sumQuantity(order, "server");
   expect(sum(quote, ({item, quantity}) => (item === "Server" || item === "Host" ? quantity : 0))).toBe(servers);
   if (planned.cost?.hosts.length) {
@@ -77,9 +75,7 @@ describe.each(Object.entries(fleets))("an approved plan with %s", (_, input) => 
     const result = forecast(approved);
     const {catalog, growth} = result;
     expectAgreement(approved);
-    expect(
-      buildPurchaseOrderRows(planBom(approved, catalog), catalog, texts, result).filter(({list}) => list === "order")
-    ).toEqual([]);
+    expect(buildFirstOrderRows(result, texts).filter(({list}) => list === "order")).toEqual([]);
     expect(describeRequestedDecision(result, false)).toMatch(
       /^Approved on .*\. No further purchase needs approval now/
     );
@@ -128,7 +124,7 @@ test("running nodes are on the BOM, and are not ordered", () => {
     {quantity: 3, existing: 3, vcpu: 8},
     {quantity: 4, existing: 4, vcpu: 16}
   ]);
-  expect(buildQuoteRequestRows(withoutOrder(planned), result.catalog, texts, result)).toEqual([]);
+  expect(buildQuoteRequestRows(result, texts)).toEqual([]);
 });
 
 test.each<[string, ScenarioInput, ScenarioInput, RegExp]>([

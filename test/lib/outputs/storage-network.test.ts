@@ -1,28 +1,29 @@
-import {csvParse, sum} from "d3";
+import {sum} from "d3";
 import {describe, expect, test} from "vitest";
 import {loadBuiltInHealthCheckTables} from "../../../src/data/tables.js";
 import {listDiskRequirements} from "../../../src/lib/analyses/bom/disk-targets.js";
 import {listNetworkRows} from "../../../src/lib/analyses/bom/network.js";
 import {listStorageRows} from "../../../src/lib/analyses/bom/storage.js";
+import {forecastGrowth} from "../../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
 import {initialExampleScenario} from "../../../src/lib/inputs/scenario/scale-tiers.js";
-import {withoutOrder} from "../../../src/lib/model/plan/bom-plan.js";
-import {plan} from "../../../src/lib/model/plan/plan.js";
-import {formatStorageCsv} from "../../../src/lib/outputs/storage-network.js";
+import {buildStorageTable} from "../../../src/lib/outputs/tables/storage.js";
 import {describeDiskAcceptanceTest} from "../../../src/operations/health-check/disk-acceptance.js";
+import {commandOutput} from "../../support/cli-files.js";
 import {reference} from "../../support/library.js";
+import {readTableCsv} from "../../support/tables.js";
 import {catalogForScenario} from "../analyses/bom/plans.js";
 
 function exportStorage(changes: ScenarioInput = {}) {
   const input = {...initialExampleScenario, ...changes};
   const catalog = catalogForScenario(input);
-  const planned = plan(input, catalog);
+  const forecast = forecastGrowth({...input, sizedFor: "today"}, catalog, "2027-01-01");
   const {fioOptions} = loadBuiltInHealthCheckTables(catalog);
-  const csv = formatStorageCsv([{period: "Today", date: "2027-01-01", bomPlan: withoutOrder(planned)}], catalog, {
+  const table = buildStorageTable(forecast, {
     describeTest: (dated, line) => describeDiskAcceptanceTest(dated, fioOptions, line),
     userDisk: {latencyMs: 8, measurements: reference.etcdDiskLatency}
   });
-  return {planned, catalog, rows: csvParse(csv.slice(1))};
+  return {planned: forecast.plan, catalog, rows: readTableCsv(table)};
 }
 
 describe("the storage CSV", () => {
@@ -35,9 +36,9 @@ describe("the storage CSV", () => {
 
       for (const {line} of required)
         expect(
-          sum(rows, (row) => (Number(row["Min. write IOPS per disk"]) === line.iops ? Number(row.Disks) : 0))
+          sum(rows, (row) => (Number(row["Min. write IOPS per volume"]) === line.iops ? Number(row.Volumes) : 0))
         ).toBe(sum(required, (other) => (other.line.iops === line.iops ? other.count : 0)));
-      expect(sum(rows, (row) => Number(row["Disk capacity (GiB)"]))).toBe(
+      expect(sum(rows, (row) => Number(row["Total before storage replication (GiB)"]))).toBe(
         sum(listStorageRows(planned, catalog), ({diskGiB}) => diskGiB)
       );
     }
@@ -47,10 +48,10 @@ describe("the storage CSV", () => {
     const {rows} = exportStorage();
     const judged = rows.filter((row) => row["Your disk vs. requirement"]);
 
-    expect(judged.map((row) => row["Storage class"])).toEqual(judged.map(() => "Low latency (etcd)"));
+    expect(new Set(judged.map((row) => row.Tier))).toEqual(new Set(["Dedicated etcd", "Fleet cluster control plane"]));
     // etcd's documentation requires 10 ms. The guide recommends 5,000 IOPS and 5 ms from the Large tier on.
     expect(judged[0]).toMatchObject({
-      Volume: "Dedicated etcd",
+      Tier: "Dedicated etcd",
       "Max. p99 write latency (ms)": "10",
       "NKP guide min. IOPS": "5000",
       "NKP guide max. p99 latency (ms)": "5",
@@ -59,6 +60,12 @@ describe("the storage CSV", () => {
       "Acceptance test (never on a disk that etcd is using)": expect.stringMatching(/^fio [^\n\\]+ && fio [^\n\\]+$/),
       "Pass criteria": expect.stringContaining("≤ 10,000,000")
     });
+  });
+
+  test("judges the disk of --etcd-disk-ms", async () => {
+    expect(await commandOutput("bom --clusters 300 --etcd-disk-ms 15 --table storage --format csv")).toContain(
+      "Your 15 ms disk fails the 10 ms requirement."
+    );
   });
 
   test("leaves the guide out for another platform", () => {

@@ -37,6 +37,9 @@ const print = (input: ScenarioInput, flags: string, today = TODAY) =>
   commandOutput(`bom --scenario plan.json --today ${today} ${flags}`, {"plan.json": formatScenarioFile(input)});
 const read = async (input: ScenarioInput, table: string, today = TODAY) =>
   csvParse((await print(input, `--table ${table} --format csv`, today)).slice(1));
+const isPrerequisite = ({Item}: Record<string, string>) => Item?.startsWith("Prerequisite: ");
+const readOrders = async (input: ScenarioInput, today = TODAY) =>
+  (await read(input, "purchases", today)).filter((row) => !isPrerequisite(row));
 const total = (rows: readonly Record<string, string>[], heading: string) => sum(rows, (row) => Number(row[heading]));
 
 describe.each<[string, ScenarioInput]>([
@@ -72,12 +75,9 @@ describe.each<[string, ScenarioInput]>([
 });
 
 describe("the BOM", () => {
-  test("has 18 of the wide file's columns, and puts global services in their region", async () => {
+  test("has 18 columns for people, and puts global services in their region", async () => {
     const rows = await read(bank, "bom");
-    const wide = csvParse((await commandOutput("plan --format bom --currency GBP:0.79")).slice(1));
-    const shared = rows.columns.slice(0, 18);
-    expect(rows.columns.slice(18)).toEqual(["Runs on", "Sized for"]);
-    expect(wide.columns.filter((heading) => shared.includes(heading))).toEqual(shared);
+    expect(rows.columns.slice(18)).toEqual(["Runs on", "Installation", "Sized for"]);
     expect(new Set(rows.map(({Region}) => Region))).toEqual(new Set(["London", "Dublin"]));
   });
 
@@ -107,6 +107,19 @@ describe("the purchase list", () => {
       "Monthly (GBP)": "1280"
     });
     expect(rows.Switch).toMatchObject({Quantity: "2", "Upfront (GBP)": "", Notes: "Not priced"});
+  });
+
+  test("ends with the prerequisites, which have no price", async () => {
+    const rows = await read(quoted, "purchases");
+    const last = rows.slice(rows.findIndex(({Item}) => Item === "Total") + 1);
+    expect(last).toEqual(rows.filter(isPrerequisite));
+    expect(last.at(-1)).toMatchObject({Item: "Prerequisite: Backup location", Quantity: "1", Notes: "Not priced"});
+  });
+
+  test("works backward from --needed-by, by the three months that servers take", async () => {
+    const rows = csvParse((await print(quoted, "--needed-by 2027-09-15 --format csv")).slice(1));
+    expect(rows[0]).toMatchObject({Item: "Server", "Order by": "2027-06-15"});
+    expect(rows.find(({Item}) => Item === "Total")?.Notes).toContain("Needed by 2027-09-15");
   });
 
   test("reserves the BOM's capacity on existing hosts", async () => {
@@ -144,19 +157,19 @@ describe("the purchase list", () => {
       Billed: "",
       Notes: expect.stringMatching(/^No additional charge/)
     });
-    expect(rows.at(-1)?.Notes).not.toContain("unpriced");
+    expect(rows.find(({Item}) => Item === "Total")?.Notes).not.toContain("unpriced");
   });
 
   test("keeps its items when the plan is approved", async () => {
-    const before = await read(bank, "purchases");
-    const after = await read({...bank, ...approvePlan(forecastPlan(bank))}, "purchases");
+    const before = await readOrders(bank);
+    const after = await readOrders({...bank, ...approvePlan(forecastPlan(bank))});
     expect(after.slice(0, -1)).toEqual(before.slice(0, -1));
     expect(after.at(-1)).toMatchObject({Item: "Total approved", "Upfront (GBP)": before.at(-1)?.["Upfront (GBP)"]});
   });
 
   test("gives the next order once the approved one is delivered", async () => {
     const reopened = {...bank, ...approvePlan(forecastPlan(bank)), clusters: 470, machines: 8_390};
-    const rows = await read(reopened, "purchases", "2027-07-01");
+    const rows = await readOrders(reopened, "2027-07-01");
     expect(rows.find(({Item}) => Item === "Total to order now")?.["Upfront (GBP)"]).toBe("0");
     expect(rows.find(({Item}) => Item === "Server")?.["Order by"]).toMatch(/^202[78]-10-01$/);
     expect(total(await read(reopened, "bom", "2027-07-01"), "Upfront (GBP)")).toBeCloseTo(0, 2);
@@ -174,26 +187,24 @@ test("storage is needed when the servers arrive, after three months", async () =
   expect(new Set((await read(bank, "storage")).map((row) => row["Needed by"]))).toEqual(new Set(["2027-03-31"]));
 });
 
-test.each(["bom", "purchases", "storage"])("the %s table has every number as text and as Markdown", async (table) => {
-  // Only the CSV file has the expected load, which is too wide for a page or a terminal.
-  const isLoad = (heading: string) => /^(Total peak|Block size|Average)/.test(heading);
-  const numbers = (await read(bank, table))
-    .flatMap((row) => Object.entries(row).flatMap(([heading, cell]) => (isLoad(heading) ? [] : Number(cell))))
-    .filter(Boolean);
-  for (const format of ["table --details", "markdown"]) {
-    const words = (await print(bank, `--table ${table} --format ${format}`)).replaceAll(",", "").split(/\s+/);
-    expect(words.map(Number)).toEqual(expect.arrayContaining(numbers));
+test.each(["bom", "purchases", "storage", "network"])(
+  "the %s table has every number as text and as Markdown",
+  async (table) => {
+    // Only the CSV file has the expected load and the guide's targets, which are too wide for a page or a terminal.
+    const isLoad = (heading: string) => /^(Total peak|Block size|Average (GET|PUT)|NKP guide)/.test(heading);
+    const numbers = (await read(bank, table))
+      .flatMap((row) => Object.entries(row).flatMap(([heading, cell]) => (isLoad(heading) ? [] : Number(cell))))
+      .filter(Boolean);
+    for (const format of ["table --details", "markdown"]) {
+      const words = (await print(bank, `--table ${table} --format ${format}`)).replaceAll(",", "").split(/\s+/);
+      expect(words.map(Number)).toEqual(expect.arrayContaining(numbers));
+    }
   }
-});
+);
 
 test("the request for quote asks for the plan's currency", async () => {
   const forecast = forecastPlan(bank);
-  const workbook = await buildQuoteRequestWorkbook(
-    forecast.bomPlan,
-    forecast.catalog,
-    cliFiles().loadOperationsTables().orders,
-    forecast
-  );
+  const workbook = await buildQuoteRequestWorkbook(forecast, cliFiles().loadOperationsTables().orders);
   const text = (await readSheet(Buffer.from(await workbook.arrayBuffer()))).join();
   expect(text).toMatch(/Unit price, upfront \(GBP\).*Quote in GBP/);
   expect(text).not.toContain("USD");

@@ -1,4 +1,4 @@
-import {csvParseRows, sum} from "d3";
+import {sum} from "d3";
 import {strFromU8, unzipSync} from "fflate";
 import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../src/lib/analyses/bom/bom.js";
@@ -6,10 +6,10 @@ import {forecastGrowth} from "../../../src/lib/analyses/growth/forecast.js";
 import {validateScenario} from "../../../src/lib/inputs/scenario/file.js";
 import {withoutOrder} from "../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
-import {formatBomAsCsv} from "../../../src/lib/outputs/bom.js";
-import {formatNetworkCsv, formatStorageCsv, listPlansToExport} from "../../../src/lib/outputs/storage-network.js";
+import {buildNetworkTable} from "../../../src/lib/outputs/tables/network.js";
 import {buildPlanWorkbook} from "../../../src/lib/outputs/workbooks.js";
 import {onprem} from "../../support/priced.js";
+import {readTableCsv} from "../../support/tables.js";
 import {readWorkbook} from "../../support/workbook.js";
 
 const LINK = "https://example.org/?clusters=300";
@@ -55,18 +55,16 @@ describe("the plan workbook", () => {
     expect(upfront.at(-1)).toBeCloseTo(0.5 * (atStart + later));
   });
 
-  test("ends the BOM with a Shortfall column only if a chosen pool is too small, as the CSV does", async () => {
+  test("ends the BOM with a Shortfall column only if a chosen pool is too small", async () => {
     const small = validateScenario({clusters: 900, horizon: 1, pools: ["platform=2:4x16"]});
     const short = plan(small, onprem);
     const {BOM = []} = await readWorkbook(
       await buildPlanWorkbook(withoutOrder(short), forecastGrowth(small, onprem, "2026-12-28"), LINK)
     );
-    const csv = csvParseRows(formatBomAsCsv(buildBom(short)));
     const listNotes = (rows: readonly unknown[][]) => rows.map((row) => row.at(-1)).filter(Boolean);
 
-    expect(listNotes(csv)).toEqual(["Shortfall", ...buildBom(short).lines.flatMap(({shortfall}) => shortfall ?? [])]);
-    expect(listNotes(BOM)).toEqual(listNotes(csv));
-    expect([...(sheets.BOM?.[0] ?? []), formatBomAsCsv(buildBom(planned))].join()).not.toContain("Shortfall");
+    expect(listNotes(BOM)).toEqual(["Shortfall", ...buildBom(short).lines.flatMap(({shortfall}) => shortfall ?? [])]);
+    expect(sheets.BOM?.[0]).not.toContain("Shortfall");
   });
 
   test("writes totals as formulas, and user text as plain text", async () => {
@@ -82,13 +80,13 @@ describe("the plan workbook", () => {
     expect(readColumn("Storage", "Region")).toContain("=A1");
   });
 
-  test.each([
-    ["Storage", formatStorageCsv],
-    ["Network", formatNetworkCsv]
-  ])("has the rows of the %s CSV, for today and the end of the forecast", (sheet, format) => {
-    const rows = csvParseRows(format(listPlansToExport(forecast), onprem).slice(1));
-    expect(sheets[sheet]?.[0]).toEqual(rows[0]);
-    expect(readColumn(sheet, "Period")).toEqual(rows.slice(1).map(([period]) => period));
+  test("has the rows of the network table", () => {
+    const rows = readTableCsv(buildNetworkTable(forecast));
+    expect(sheets.Network?.[0]).toEqual(rows.columns);
+    expect(readColumn("Network", "Period")).toEqual(rows.map(({Period}) => Period));
+  });
+
+  test.each(["Storage", "Network"])("has %s rows for today and the end of the forecast", (sheet) => {
     expect(new Set(readColumn(sheet, "Period"))).toEqual(new Set(["Today", "End of forecast"]));
   });
 });

@@ -11,7 +11,7 @@ import {
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {pickNonDefaultFields} from "../../inputs/scenario/scenario.js";
 import {formatLimitLabel} from "../../model/base/limits.js";
-import {type BomPlan, isSizedForGrowth, planBom} from "../../model/plan/bom-plan.js";
+import {isSizedForGrowth, planBom} from "../../model/plan/bom-plan.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
 import {keepValidDistributionOverrides} from "./overrides.js";
 import {
@@ -25,7 +25,6 @@ import {
   type PlanResultsPerSimulation,
   type SeededParameterSamples,
   sampleParameters,
-  simulateCosts,
   simulatedHardwareTotalNames,
   simulatePlans
 } from "./simulate.js";
@@ -33,7 +32,6 @@ import {
   type Chance,
   computeFractionOfSimulations,
   computeValueProbabilities,
-  type P10P50P90,
   type Summary,
   summarizeSamples
 } from "./summary.js";
@@ -179,29 +177,6 @@ function summarizeLimits({limits, scenario}: Plan, plans: PlanResultsPerSimulati
       binding: bindings.find(({value}) => value === limitIndex)?.chance ?? 0
     };
   });
-}
-
-/** Simulates the P10, P50 and P90 of a plan's amortized monthly cost in USD. Returns `undefined` without prices. */
-export function simulateCostPercentiles(
-  bomPlan: BomPlan,
-  catalog: Catalog,
-  settings: SimulationSettings = defaultSimulationSettings
-): P10P50P90 | undefined {
-  if (!catalog.prices) return undefined;
-  const today = bomPlan.today;
-  const sample = samplePlanParameters(today, catalog, settings);
-  // Unset fields are left out so that they follow the sampled ones, as machines follow clusters.
-  const input = pickNonDefaultFields(today.scenario, catalog);
-  const ratio = getCostRatioToToday(bomPlan);
-  return summarizeSamples(simulateCosts(input, catalog, sample).month.map((usd) => ratio * usd));
-}
-
-/**
- * Returns a plan's amortized cost as a multiple of that of today's fleet. Simulations size today's fleet, and a first
- * order is taken to vary in proportion.
- */
-function getCostRatioToToday(bomPlan: BomPlan): number {
-  return (bomPlan.ordered.cost?.month.plan ?? 0) / (bomPlan.today.cost?.month.plan ?? 0) || 1;
 }
 
 /** Samples the uncertain parameters of a plan. It ignores the user's ranges that do not apply to the plan. */

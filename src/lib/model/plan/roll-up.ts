@@ -3,8 +3,7 @@
 import {groups, sort, sum as sumBy} from "d3-array";
 import {exactCostSumFormula} from "../../common/engine/common-formulas.js";
 import {buildLowPlanHigh, type LowPlanHigh} from "../../common/engine/estimates.js";
-import {memoize} from "../../common/engine/memoize.js";
-import {evaluateAsNumbers, type ModelValuesAsNumbers} from "../../common/engine/value.js";
+import {evaluateAsNumbers} from "../../common/engine/value.js";
 import {formatNumber} from "../../common/text/format.js";
 import {type BomComponentRole, getBomRoleDisplayName} from "../../inputs/catalog/vocabulary.js";
 import {type BomTier, getBomTierContainingRole, listBomTierRoles} from "../../inputs/tiers/registry.js";
@@ -14,7 +13,6 @@ import {
   getBomLineHardwareSpecKey,
   type PlanBomLine
 } from "../base/bill.js";
-import type {CpuAndMemory} from "../base/resources.js";
 import {findLineCost, findMachines} from "../cost/bom-costs.js";
 import {isObjectStorageColocatedWithVms} from "../cost/cost.js";
 import {roundUpToOrderableDiskGiB} from "../cost/disk-size.js";
@@ -90,48 +88,6 @@ function sumCosts(items: readonly PlanBomLine[], plan: Plan) {
   return {month: usd("month"), atStart: usd("atStart"), eachMonth: usd("eachMonth")};
 }
 
-type ResourceUsage = ModelValuesAsNumbers<CpuAndMemory>;
-
-/**
- * The CPU and memory used on one BOM line's nodes, split into two parts: Cluster API (including the API servers and
- * etcd) and the platform (including monitoring).
- */
-export interface CapiVersusPlatformResourceUsage {
-  readonly clusterApi: ResourceUsage;
-  readonly platform: ResourceUsage;
-}
-
-const platformGroupIds: readonly string[] = ["platform", "monitoring", "node"];
-
-/**
- * Splits each BOM line's CPU and memory usage between Cluster API and the platform, keyed by line ID. A component's
- * usage is spread over the lines that run it in proportion to their vCPU, or to their node count if it runs on every
- * node.
- */
-export function splitBomUsageIntoCapiAndPlatform({
-  bill,
-  platform
-}: Pick<Plan, "bill" | "platform">): ReadonlyMap<string, CapiVersusPlatformResourceUsage> {
-  const lines = bill.filter(({managementCluster, role}) => managementCluster && role !== "hosted-control-planes");
-  const nodes = sumBy(lines, (line) => line.nodes.plan);
-  const getRoleVcpu = memoize((role: BomComponentRole) =>
-    sumBy(lines, (line) => (line.role === role ? line.total.vcpu.plan : 0))
-  );
-  const getLineShare = (line: PlanBomLine, role: BomComponentRole | null) => {
-    if (role === null) return line.nodes.plan / nodes;
-    return role === line.role ? line.total.vcpu.plan / getRoleVcpu(role) : 0;
-  };
-
-  const parts = platform?.parts ?? [];
-  const sumUsage = (line: PlanBomLine, isPlatform: boolean): ResourceUsage => {
-    const components = parts.filter(({group}) => platformGroupIds.includes(group) === isPlatform);
-    const sum = (key: keyof ResourceUsage) =>
-      sumBy(components, (component) => component[key].plan * getLineShare(line, component.role));
-    return {vcpu: sum("vcpu"), memoryGiB: sum("memoryGiB")};
-  };
-  return new Map(lines.map((line) => [line.id, {clusterApi: sumUsage(line, false), platform: sumUsage(line, true)}]));
-}
-
 /** One or more identical BOM lines that are shown as a single table row. */
 export interface IdenticalBomLineGroup {
   /** The first of the identical BOM lines, which is displayed for all of them. */
@@ -148,10 +104,6 @@ function mergeItems(items: readonly PlanBomLine[], plan: Plan): IdenticalBomLine
   const regions = [...new Set(items.map(({region}) => region))];
   return {line, items, count: items.length, regions, sum: sumItems(line.component, selector, items, plan)};
 }
-
-/** Converts each BOM line to its own table row, without merging identical lines. */
-export const listUnmergedBomRows = (plan: Plan): IdenticalBomLineGroup[] =>
-  plan.bill.map((item) => mergeItems([item], plan));
 
 /** Groups the BOM lines that have the same role and size, such as the control planes of several management clusters. */
 export const groupIdenticalBomLines = (plan: Plan): IdenticalBomLineGroup[] =>

@@ -15,17 +15,18 @@ import {getHostRegion} from "../../model/base/host-region.js";
 import {getPlanOrigin} from "../../model/plan/origin.js";
 import type {Plan} from "../../model/plan/values.js";
 import {formatSizedFleet} from "../../notices/summary.js";
-import {buildBomColumns} from "../bom.js";
+import {buildBomColumns, buildInstallerColumn} from "../bom.js";
 import {joinNotes, type ReadableTable} from "./table.js";
 
 const targets = ["Min. IOPS per disk", "Max. p99 write latency (ms)"];
 
 /** @param today the current ISO date */
 export function buildBomTable(forecast: CostedPlan, today: string): ReadableTable {
-  const {lines, currency, scope} = buildOrderBom(forecast);
+  const {lines, currency, scope, overrides} = buildOrderBom(forecast);
   const {ordered} = forecast.bomPlan;
   const {scenario} = ordered;
-  const columns = buildBomColumns(currency);
+  const optional = {...buildInstallerColumn(lines), ...(overrides && {Overrides: () => overrides})};
+  const columns = {...buildBomColumns(currency), ...optional};
   const networkUsd = sumEndpointCosts(ordered, getPlanOrigin(ordered).catalog);
   const describeNetwork = (usd = 0) =>
     usd > 0 && `Includes ${formatUsdInCurrency(usd, currency)}/month for load balancers, gateways and IP addresses`;
@@ -63,7 +64,7 @@ export function buildBomTable(forecast: CostedPlan, today: string): ReadableTabl
       ...amounts,
       ...(rows.some(({Notes}) => Notes) ? ["Notes"] : [])
     ],
-    csvHeadings: ["Runs on", "Sized for"],
+    csvHeadings: ["Runs on", ...Object.keys(optional), "Sized for"],
     rows,
     amounts,
     terminal: {groups, name: "Component", details: ["Tier", ...totals, ...targets, "Notes"]}

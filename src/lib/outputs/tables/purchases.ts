@@ -1,4 +1,4 @@
-// Builds the purchase list for procurement from the rows of the order list. Each order ends with its total.
+// Builds the purchase list for procurement. Each order ends with its total, and the prerequisites come last.
 
 import {groups, max, min, sort, sum} from "d3-array";
 import {buildBom, matchWholeTotal} from "../../analyses/bom/bom.js";
@@ -22,9 +22,9 @@ import {addMonths, formatForecastDate} from "../../model/base/forecast-dates.js"
 import {findCalendarEnd} from "../../model/fleet/calendar.js";
 import type {Plan} from "../../model/plan/values.js";
 import {formatSizedFleet} from "../../notices/summary.js";
-import {listOrderWarnings} from "../order.js";
 import {ordersVmsBySize} from "../order-costs.js";
 import {buildFirstOrderRows, buildLaterOrderRows} from "../order-items.js";
+import {listOrderWarnings, listPrerequisiteRows} from "../order-notes.js";
 import {type OrderTexts, type PurchaseOrderRow, roundToFewestDecimals} from "../order-row.js";
 import {joinNotes, type ReadableTable} from "./table.js";
 
@@ -40,13 +40,15 @@ interface ListRow
 /**
  * Lists what to order now, after any approved order that has not been delivered. The next order follows if it is due too,
  * or if there is no hardware to order before it.
+ *
+ * @param neededBy The ISO date on which the first order must arrive. Defaults to that of the order schedule.
  */
-export function buildPurchaseList(forecast: GrowthForecast, texts: OrderTexts): ReadableTable {
+export function buildPurchaseList(forecast: GrowthForecast, texts: OrderTexts, neededBy?: string): ReadableTable {
   const {scenario} = forecast.plan;
   const currency = getDisplayCurrency(scenario);
   // Without its VMs, an order on existing hosts lists the capacity to reserve for them.
   const isListed = ({kind}: OrderItem) => kind !== "vm" || ordersVmsBySize(scenario);
-  const rows = buildFirstOrderRows(forecast, texts, undefined, isListed).filter(isOrdered);
+  const rows = buildFirstOrderRows(forecast, texts, neededBy, isListed).filter(isOrdered);
   const approved = rows.flatMap((row) => (row.approval ? {...row, upfront: row.approvedUpfront ?? 0} : []));
   const current = [...rows.filter(({approval}) => !approval), ...listUnpricedPools(forecast.plan)];
 
@@ -88,7 +90,16 @@ export function buildPurchaseList(forecast: GrowthForecast, texts: OrderTexts): 
       isNextDue ? "Total of the next order, due now" : "Total of the next order",
       later,
       describeCoveredFleet(forecast, next.at(-1)?.month ?? 0)
-    )
+    ),
+    ...listPrerequisiteRows(forecast.plan, texts).map(({place, item, specification = "", quantity, unit}) => ({
+      region: place ?? "All",
+      item,
+      specification: upperFirst(specification),
+      quantity,
+      unit,
+      notes: "Not priced",
+      sizedFor
+    }))
   ];
 
   const columns = defineColumns(currency);
@@ -139,7 +150,7 @@ const defineColumns = ({code}: Currency): ColumnDefinitions<ListRow> => ({
   Notes: (row) => row.notes
 });
 
-/** The order list has the user's one-time costs among its other costs, but they are part of the upfront payment. */
+/** Nobody orders the user's one-time costs, but they are part of the upfront payment. */
 const isOrdered = ({list, upfront, approvedUpfront}: PurchaseOrderRow): boolean =>
   list !== "other" || Boolean(upfront || approvedUpfront);
 

@@ -3,7 +3,14 @@
 
 import {max, sort, sum} from "d3-array";
 import {buildBom} from "../../analyses/bom/bom.js";
-import {describeFinalTargets, selectThroughputField} from "../../analyses/bom/disk-targets.js";
+import {
+  describeFinalTargets,
+  describeGoverningEtcdTarget,
+  findScalingGuideDiskTargets,
+  isComparedWithScalingGuide,
+  selectThroughputField
+} from "../../analyses/bom/disk-targets.js";
+import {judgeUserDisk, type UserDisk} from "../../analyses/bom/disk-verdict.js";
 import {getEtcdDiskTargets} from "../../analyses/bom/prerequisites.js";
 import {listVolumeRows, type VolumeRow} from "../../analyses/bom/storage.js";
 import {findCloudDiskPerformance} from "../../analyses/bom/volume-limits.js";
@@ -13,7 +20,8 @@ import {formatScheduleRegion} from "../../analyses/growth/orders/item.js";
 import {listPendingItems} from "../../analyses/growth/orders/pending.js";
 import {getOrder} from "../../analyses/growth/orders/schedule.js";
 import {listFinalDiskTargets} from "../../analyses/queries/disks.js";
-import {formatNumber} from "../../common/text/format.js";
+import {type CsvCell, formatNumber} from "../../common/text/format.js";
+import type {PlanBomLine} from "../../model/base/bill.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {roundUpQuantity} from "../../model/cost/disk-size.js";
 import {getRegionCatalog} from "../../model/cost/pricing.js";
@@ -21,7 +29,19 @@ import type {Plan} from "../../model/plan/values.js";
 import {formatSizedFleet} from "../../notices/summary.js";
 import type {ReadableTable} from "./table.js";
 
-export function buildStorageTable(forecast: GrowthForecast): ReadableTable {
+/** The fio command that tests an etcd disk, and the results that pass. */
+export interface DiskTestText {
+  readonly command: string;
+  readonly criteria: string;
+}
+
+/** What the CSV file adds to the rows of etcd's disks. */
+export interface EtcdDiskCheck {
+  readonly describeTest: (plan: Plan, line: PlanBomLine) => DiskTestText;
+  readonly userDisk?: UserDisk | undefined;
+}
+
+export function buildStorageTable(forecast: GrowthForecast, check: EtcdDiskCheck): ReadableTable {
   const {plan, catalog} = forecast;
   const final = listFinalDiskTargets(forecast);
   const parts = sortLikeBom(listVolumeRows(plan, catalog), plan).map((volume) => {
@@ -50,22 +70,24 @@ export function buildStorageTable(forecast: GrowthForecast): ReadableTable {
           ? describeFinalBuckets(region, forecast)
           : line && describeFinalTargets({name, regions: [region], line, sizeGiB: sizeGiB ?? 0}, final)
       },
-      load: describeLoad(volume)
+      load: describeLoad(volume),
+      etcd: line?.hostsEtcd ? describeEtcdDisk(line, forecast, check) : undefined
     };
   });
 
   const sizedFor = formatSizedFleet(forecast.bomPlan, forecast.growth.today);
-  const rows: ReadableTable["rows"] = parts.map(({capacity, performance, load}) => ({
+  const rows: ReadableTable["rows"] = parts.map(({capacity, performance, load, etcd}) => ({
     ...capacity,
     ...performance,
     ...load,
+    ...etcd,
     "Sized for": sizedFor
   }));
   const listUsed = (cells: object = {}) => Object.keys(cells).filter((heading) => rows.some((row) => row[heading]));
   return {
     title: "Storage requirements",
     headings: listUsed({...parts[0]?.capacity, ...parts[0]?.performance}),
-    csvHeadings: [...listUsed(parts[0]?.load), "Sized for"],
+    csvHeadings: [...listUsed(parts[0]?.load), ...listUsed(parts.find(({etcd}) => etcd)?.etcd), "Sized for"],
     rows,
     amounts: [],
     terminal: {groups: ["Region"], name: "Tier", details: Object.keys(parts[0]?.performance ?? {})}
@@ -83,6 +105,28 @@ function describeLoad(volume: VolumeRow): Record<string, number | null> {
     "Total peak write MB/s": round(volume.writeMBps),
     "Average GET/s": round(volume.getsPerSecond),
     "Average PUT/s": round(volume.putsPerSecond)
+  };
+}
+
+/** Returns the guide's targets for an etcd disk, the verdicts on the user's disk, and the test that a disk must pass. */
+function describeEtcdDisk(
+  line: PlanBomLine,
+  {plan, bomPlan, catalog}: GrowthForecast,
+  {describeTest, userDisk}: EtcdDiskCheck
+): Record<string, CsvCell> {
+  const guide = isComparedWithScalingGuide(plan)
+    ? findScalingGuideDiskTargets(bomPlan.today.tier.id, catalog)
+    : undefined;
+  const verdicts = userDisk && judgeUserDisk(userDisk, bomPlan, catalog);
+  const {command, criteria} = describeTest(plan, line);
+  return {
+    "NKP guide min. IOPS": guide?.iops?.value,
+    "NKP guide max. p99 latency (ms)": guide?.latency?.value,
+    "Governing etcd target": describeGoverningEtcdTarget(plan),
+    "Your disk vs. requirement": verdicts?.plan.text,
+    "Your disk vs. NKP guide": verdicts?.guide?.text,
+    "Acceptance test (never on a disk that etcd is using)": command,
+    "Pass criteria": criteria
   };
 }
 

@@ -6,15 +6,17 @@ import {
   describeEtcdDiskTargets,
   listPrerequisites
 } from "../../../../src/lib/analyses/bom/prerequisites.js";
+import {renderCsv} from "../../../../src/lib/common/text/columns.js";
+import {USD} from "../../../../src/lib/common/text/currency.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {formatBomAsCsv} from "../../../../src/lib/outputs/bom.js";
+import {buildBomColumns} from "../../../../src/lib/outputs/bom.js";
 import {planScenario} from "../../../sizing-properties/fleets.js";
 import {pricedCatalog} from "../../../support/library.js";
 
 const onprem = await pricedCatalog("onprem");
 const aws = await pricedCatalog("aws");
 
-describe("BOM CSV", () => {
+describe("the workbook's BOM sheet", () => {
   const planned = plan(
     {
       vmManagerScope: "management-cluster",
@@ -26,7 +28,7 @@ describe("BOM CSV", () => {
     },
     onprem
   );
-  const rows = csvParse(formatBomAsCsv(buildBom(planned)));
+  const rows = csvParse(renderCsv(buildBomColumns(USD), buildBom(planned).lines).slice(1));
 
   test("lists one Prism Central per management cluster, except for the canary", () => {
     const withPrism = rows.filter((row) => row["Prerequisites (not priced)"]?.includes("Prism Central"));

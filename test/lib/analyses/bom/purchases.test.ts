@@ -1,4 +1,4 @@
-import {csvParse, sum} from "d3";
+import {sum} from "d3";
 import {describe, expect, test} from "vitest";
 import {isHardwarePurchase, listPurchases} from "../../../../src/lib/analyses/bom/purchases.js";
 import {listScenarioSettingsForPrintout} from "../../../../src/lib/analyses/compare/assumptions.js";
@@ -9,10 +9,10 @@ import {getOrder} from "../../../../src/lib/analyses/growth/orders/schedule.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
-import {formatBomAsCsv} from "../../../../src/lib/outputs/bom.js";
 import {formatPlanReport} from "../../../../src/lib/outputs/plan-text.js";
 import {buildQuoteRequestRows} from "../../../../src/lib/outputs/quote-request.js";
 import {operations} from "../../../support/library.js";
+import {readPurchaseCsv} from "../../../support/tables.js";
 import {buildPricedPlan, catalogForScenario} from "./plans.js";
 
 const TODAY = "2026-12-29";
@@ -38,7 +38,7 @@ function buildPurchases(input: ScenarioInput) {
     catalog,
     forecast,
     purchases,
-    quote: buildQuoteRequestRows(withoutOrder(plan), catalog, operations.orders, forecast)
+    quote: buildQuoteRequestRows(forecast, operations.orders)
   };
 }
 
@@ -77,19 +77,16 @@ describe.each<[string, ScenarioInput]>([
     expect(JSON.stringify(quote)).not.toMatch(/\$|free|not priced|for growth|upfront|unitPrice/i);
   });
 
-  test("start the BOM CSV, and leave its other columns' sums unchanged", () => {
-    const bom = buildOrderBom(forecast);
-    const before = csvParse(formatBomAsCsv(bom).slice(1));
-    const rows = csvParse(formatBomAsCsv(bom, purchases).slice(1));
-    const total = (table: typeof rows, column: string) => sum(table, (row) => Number(row[column]));
-
-    expect(rows.columns.slice(0, before.columns.length)).toEqual(before.columns);
-    for (const column of before.columns) expect(total(rows, column)).toBeCloseTo(total(before, column), 2);
-    expect(rows.slice(0, purchases.length).map((row) => Number(row["Order quantity"]))).toEqual(
-      purchases.map(({quantity}) => quantity)
+  test("are in the purchase list, whose upfront cost is the BOM's", () => {
+    const rows = readPurchaseCsv(forecast);
+    for (const {name, region, quantity} of listPurchases(forecast.plan, catalog, getFirstOrder(forecast)))
+      expect(rows).toContainEqual(
+        expect.objectContaining({Item: name, Region: region || "All", Quantity: String(quantity)})
+      );
+    expect(Number(rows.find(({Item}) => Item === "Total")?.["Upfront (USD)"])).toBeCloseTo(
+      sum(buildOrderBom(forecast).lines, ({upfront}) => upfront),
+      2
     );
-    expect(total(rows, "Order upfront (USD)")).toBeCloseTo(total(rows, "Upfront (USD)"), 2);
-    for (const row of rows) if (Number(row["Upfront (USD)"])) expect(row["Cost note"]).toContain("Do not order");
   });
 
   test("come before the node pools in the terminal report", () => {

@@ -11,14 +11,15 @@ import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {formatCostCsv} from "../../../../src/lib/outputs/cost.js";
 import {formatForecastReport} from "../../../../src/lib/outputs/growth.js";
 import {buildDecisionMemoSpreadsheetRows} from "../../../../src/lib/outputs/memo.js";
-import {formatPurchaseOrderCsv} from "../../../../src/lib/outputs/order.js";
+import {buildFirstOrderRows} from "../../../../src/lib/outputs/order-items.js";
 import {formatPlanReport} from "../../../../src/lib/outputs/plan-text.js";
-import {formatDetailedBomCsv} from "../../../../src/lib/outputs/released/detailed-bom-csv.js";
 import {formatPaymentsCsv} from "../../../../src/lib/outputs/released/growth-csv.js";
+import {buildBomTable} from "../../../../src/lib/outputs/tables/bom.js";
 import {getCatalog} from "../../../sizing-properties/fleets.js";
 import {catalog, operations, pricedCatalog} from "../../../support/library.js";
 import {scenario, withServices} from "../../../support/scenarios.js";
 import {buildSheet} from "../../../support/sheet.js";
+import {readTableCsv} from "../../../support/tables.js";
 import {tries} from "../../../support/tries.js";
 
 const TODAY = "2026-12-21";
@@ -102,22 +103,21 @@ describe("cost summary", () => {
       const forLastDay = planned.scenario.priceBook === "onprem" ? inCents(forecast.months.at(-1)?.paid?.purchased) : 0;
       expect([input, byMonths + forLastDay]).toEqual([input, inCents(money.total)]);
 
-      const order = csvParse(
-        formatPurchaseOrderCsv(withoutOrder(planned), priced, operations.orders, forecast).slice(1)
-      ).slice(0, -1);
-      const bill = csvParse(formatDetailedBomCsv(withoutOrder(planned), priced, "").slice(1));
+      const inUsd = forecastGrowth({...input, horizon: 14, currency: {}}, priced, TODAY);
+      const order = buildFirstOrderRows(forecast, operations.orders);
+      const bill = readTableCsv(buildBomTable(inUsd, TODAY));
       const cost = csvParse(formatCostCsv(planned, priced, "").slice(1)).slice(0, -1);
-      const sums = (rows: typeof order, ...columns: string[]) =>
+      const sums = (rows: readonly Record<string, string>[], ...columns: string[]) =>
         columns.map((name) => sum(rows, (row) => inCents(row[name])));
       const first = [inCents(money.atStart), inCents(money.eachMonth)];
-      // The BOM and cost files cover only today's fleet.
+      // The cost file covers only today's fleet.
       const today = [inCents(planned.cost?.upfront.plan), first[1]];
       expect([
         input,
-        sums(order, "Paid at the start (USD)", "Paid each month (USD)"),
-        sums(bill, "usd_at_start", "usd_each_month"),
+        sum(order, ({upfront}) => inCents(upfront)),
+        sums(bill, "Upfront (USD)", "Monthly (USD)"),
         sums(cost, "Paid at the start (USD)", "usd_each_month")
-      ]).toEqual([input, first, today, today]);
+      ]).toEqual([input, first[0], first, today]);
 
       const headlineFigures = [money.atStart, money.eachMonth, money.tco].map(Math.round);
       const sheet = buildSheet({Plan: {...input, horizon: 14}}, TODAY);

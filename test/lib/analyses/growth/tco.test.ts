@@ -1,4 +1,4 @@
-import {csvParse, sum} from "d3";
+import {sum} from "d3";
 import {describe, expect, test} from "vitest";
 import {
   buildHardwareAndTcoComparisonRows,
@@ -15,11 +15,9 @@ import {
 import {describeHardwareToReserveNow} from "../../../../src/lib/analyses/growth/reserve.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";
-import {planBom} from "../../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {formatPurchaseOrderCsv} from "../../../../src/lib/outputs/order.js";
 import {judgeSelection} from "../../../../src/lib/outputs/sheet/verdict.js";
-import {operations, pricedCatalogs} from "../../../support/library.js";
+import {pricedCatalogs} from "../../../support/library.js";
 import {toOption} from "../../../support/priced.js";
 import {buildSheet} from "../../../support/sheet.js";
 
@@ -152,16 +150,6 @@ describe("cost reports", () => {
     expect(judgeSelection(buildSheet({Existing: steadyFleet, Free: free}, TODAY))?.headline).toBe(
       `Existing costs $${saving.toLocaleString("en-US")} more than Free`
     );
-  });
-
-  test("state the TCO and explain the amortized columns in the purchase order CSV", () => {
-    const ahead = forecast(largeFleet);
-    const csv = formatPurchaseOrderCsv(planBom(largeFleet, ahead.catalog), ahead.catalog, operations.orders, ahead);
-    const rows = csvParse(csv.slice(1));
-    expect(rows.find(({Item}) => Item === "3-year TCO")?.Specification).toContain(
-      `$${large.tco.toLocaleString("en-US")}`
-    );
-    expect(rows.at(-1)?.Specification).toMatch(/"Sum a month".*amortized.*depreciation of existing hosts/);
   });
 
   test("mention reserving host capacity for growth only if it exceeds today's requirement", () => {

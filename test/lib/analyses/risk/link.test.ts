@@ -6,8 +6,7 @@ import {
   parseDistribution
 } from "../../../../src/lib/analyses/risk/overrides.js";
 import {defaultSimulationSettings, listUncertainModelParameters} from "../../../../src/lib/analyses/risk/parameters.js";
-import {simulateCostPercentiles, simulatePlanRisk} from "../../../../src/lib/analyses/risk/risk.js";
-import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
+import {simulatePlanRisk} from "../../../../src/lib/analyses/risk/risk.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {catalog, pricedCatalog} from "../../../support/library.js";
 
@@ -25,22 +24,19 @@ describe("the simulated P10 to P90 cost range", () => {
         expect(month?.p10).toBeLessThan(usd?.plan ?? 0);
         expect(month?.p50).toBeGreaterThan(month?.p10 ?? Number.NaN);
         expect(month?.p90).toBeGreaterThan(Math.max(usd?.plan ?? Number.NaN, month?.p50 ?? Number.NaN));
-        expect(simulateCostPercentiles(withoutOrder(planned), priced)).toEqual(month);
       }
   });
 
   test("applies user-defined ranges and ignores unknown parameters", async () => {
     const priced = await pricedCatalog("aws");
     const input = {clusters: 300, priceBook: "aws"} as const;
-    const planned = plan(input, priced);
     const marks = {"input/clusters": {kind: "pert", low: 250, likely: 300, high: 600}} as const;
     const uncertainty = {...defaultSimulationSettings, marks};
     const {month} = simulatePlanRisk(input, priced, uncertainty).risk.results;
-    expect(simulateCostPercentiles(withoutOrder(planned), priced, uncertainty)).toEqual(month);
-    expect(month?.p90).toBeGreaterThan(simulateCostPercentiles(withoutOrder(planned), priced)?.p90 ?? Number.NaN);
+    expect(month?.p90).toBeGreaterThan(simulatePlanRisk(input, priced).risk.results.month?.p90 ?? Number.NaN);
     const withUnknown = {...marks, "input/nothing": {kind: "pert", low: 1, likely: 2, high: 3}} as const;
     expect(
-      simulateCostPercentiles(withoutOrder(planned), priced, {...defaultSimulationSettings, marks: withUnknown})
+      simulatePlanRisk(input, priced, {...defaultSimulationSettings, marks: withUnknown}).risk.results.month
     ).toEqual(month);
   });
 });

@@ -190,7 +190,7 @@ describe("a withdrawn ID", () => {
   });
 
   test.each([
-    "plan --format bom --set metrics/bytes-per-sample=8",
+    "bom --format csv --set metrics/bytes-per-sample=8",
     "plan --format table --scenario a.json",
     "sweep --clusters 10,20 --scenario a.json"
   ])("is reported, and not labeled as the user's value, by %s", async (line) => {
@@ -203,7 +203,7 @@ describe("a withdrawn ID", () => {
 describe("an override without effect", () => {
   test("is reported by the CLI, unlike one that changes the plan", async () => {
     const {said} = await commandLine(
-      "plan --clusters 100 --format bom --set hosted/kamaji/cores=2,rule/worker-memory=64,workload/pod-kb=20"
+      "bom --clusters 100 --format csv --set hosted/kamaji/cores=2,rule/worker-memory=64,workload/pod-kb=20"
     );
     expect(said).toEqual([
       expect.stringContaining("hosted/kamaji/cores has no effect"),
@@ -238,11 +238,11 @@ describe("a node without allocatable capacity", () => {
     ["--set component/log-shipper/cores=8", /log-shipper\/cores = 8 .*worker-vcpu from 8 to at least 9 vCPU/],
     ["--components kubelet:20", /^--components kubelet = 20 .* at least 45 GiB/]
   ])("is rejected with the smallest usable size: %s", async (flags, message) => {
-    await expect(commandLine(`plan --format bom ${flags}`)).rejects.toThrow(message);
+    await expect(commandLine(`bom --format csv ${flags}`)).rejects.toThrow(message);
   });
 
   test("can be planned at the size that the error suggests", async () => {
-    expect(await commandOutput("plan --clusters 200 --format bom --set rule/worker-memory=3")).toContain(
+    expect(await commandOutput("bom --clusters 200 --format csv --set rule/worker-memory=3")).toContain(
       "Platform workers"
     );
   });

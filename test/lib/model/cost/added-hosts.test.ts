@@ -2,7 +2,7 @@ import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {buildOrderBom} from "../../../../src/lib/analyses/growth/order-bom.js";
-import {simulateCostPercentiles} from "../../../../src/lib/analyses/risk/risk.js";
+import {simulatePlanRisk, toSizedFleet} from "../../../../src/lib/analyses/risk/risk.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {onprem} from "../../../support/priced.js";
@@ -51,7 +51,7 @@ describe("hosts that are added to the listed ones", () => {
 
   test("are in the simulated cost", () => {
     const {bomPlan, money} = forecastOn(85);
-    const {p10 = 0, p90 = 0} = simulateCostPercentiles(bomPlan, onprem) ?? {};
+    const {p10 = 0, p90 = 0} = simulatePlanRisk(toSizedFleet(bomPlan.inputs, onprem), onprem).risk.results.month ?? {};
     expect(p10).toBeLessThan(1.1 * (money?.amortizedMonthly ?? 0));
     expect(p90).toBeGreaterThan(money?.amortizedMonthly ?? Number.NaN);
   });

@@ -61,10 +61,10 @@ describe("the license of listed hosts", () => {
   });
 });
 
-test("the order list names the license of listed hosts", async () => {
-  const line =
-    "plan --clusters 20 --existing-hosts hosts:8,cores:32 --prices onprem/license-usd-per-core:350 --format order";
-  expect(await commandOutput(line)).toMatch(/Hypervisor license.*share of your existing hosts/);
+test("the cost lines have the license of listed hosts", async () => {
+  const line = "plan --clusters 20 --existing-hosts hosts:8,cores:32 --prices onprem/license-usd-per-core:350";
+  const {costLines} = JSON.parse(await commandOutput(`${line} --format json --details`));
+  expect(costLines).toContainEqual(expect.objectContaining({kind: "licence"}));
 });
 
 describe("headroom bom", () => {

@@ -1,16 +1,15 @@
 import {sum} from "d3-array";
-import {csvParse} from "d3-dsv";
 import {describe, expect, test} from "vitest";
 import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
 import {findCheaperServer} from "../../../../src/lib/analyses/designs/offers/savings.js";
 import {approvePlan} from "../../../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
-import {buildOrderBom} from "../../../../src/lib/analyses/growth/order-bom.js";
 import {joinHostTypes} from "../../../../src/lib/inputs/scenario/field-kinds.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {applyLegacyDefaults} from "../../../../src/lib/inputs/scenario/legacy-defaults.js";
-import {formatBomAsCsv} from "../../../../src/lib/outputs/bom.js";
+import {buildBomTable} from "../../../../src/lib/outputs/tables/bom.js";
 import {addServers, onprem} from "../../../support/priced.js";
+import {readTableCsv} from "../../../support/tables.js";
 
 const fleet: ScenarioInput = {clusters: 200, provider: "vsphere", hosts: "new"};
 const small = {cores: 32, memoryGiB: 512, diskTB: 8};
@@ -86,11 +85,11 @@ test("a plan from 0.4.0 keeps its list of hosts, and still buys its own servers"
 
 test("the BOM rows that are required today add up to the plan's upfront cost", () => {
   const {current} = forecast({serverSize: "16-cores"});
-  const bom = buildOrderBom(addServers(current, 1, 10_000));
-  const rows = csvParse(formatBomAsCsv(bom).replace("\uFEFF", ""));
-  const sumUpfront = (scope: string) => sum(rows, (row) => (row.Scope === scope ? Number(row["Upfront (USD)"]) : 0));
-  expect(sumUpfront("Required today")).toBeCloseTo(4 * 12_700);
-  expect(sumUpfront("For growth")).toBe(10_000);
+  const rows = readTableCsv(buildBomTable(addServers(current, 1, 10_000), "2026-12-30"));
+  const sumUpfront = (isForGrowth: boolean) =>
+    sum(rows, (row) => (row.Component?.includes("for growth") === isForGrowth ? Number(row["Upfront (USD)"]) : 0));
+  expect(sumUpfront(false)).toBeCloseTo(4 * 12_700);
+  expect(sumUpfront(true)).toBe(10_000);
 });
 
 describe("the server of the next order after an approval", () => {

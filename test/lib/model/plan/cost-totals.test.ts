@@ -6,12 +6,11 @@ import type {Catalog} from "../../../../src/lib/inputs/catalog/tables.js";
 import {commitmentTerms} from "../../../../src/lib/inputs/catalog/vocabulary.js";
 import {managementLayoutIds, type ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {listExpenses} from "../../../../src/lib/model/cost/bom-costs.js";
-import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {buildCostTableRows} from "../../../../src/lib/outputs/cost.js";
-import {billRecords} from "../../../support/bill-records.js";
 import {sumBomByComponentRole, sumBomByTier} from "../../../support/bom-subtotals.js";
 import {pricedCatalog} from "../../../support/library.js";
+import {readBomCsv} from "../../../support/tables.js";
 import {sampleCases} from "../../../support/tries.js";
 
 const catalogs = {} as Record<PriceBookId, Catalog>;
@@ -55,8 +54,7 @@ describe("BOM cost totals", () => {
           expect(sum([...rollUp(planned), ...extras].map(({month}) => month?.[bound]))).toBe(total);
       }
       const totalCents = inCents(cost?.month.plan);
-      const records = billRecords(withoutOrder(planned), catalogs[priceBook], "").filter(({line}) => line !== "total");
-      expect(sum(records.map((row) => row.usd_month ?? row.usd_month_plan))).toBe(totalCents);
+      expect(sum(readBomCsv(planned).map((row) => row["Amortized monthly (USD)"]))).toBe(totalCents);
       // The rows include both the lines and their total.
       expect(sum(buildCostTableRows(planned, catalogs[priceBook]).map(({month}) => month))).toBe(2 * totalCents);
     }

@@ -10,7 +10,7 @@ import {forecastRemainingCapacity} from "../../../../src/lib/analyses/growth/cap
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {projectMonthlyFleets} from "../../../../src/lib/analyses/growth/growth-path.js";
 import {buildOrderSchedule} from "../../../../src/lib/analyses/growth/orders/table.js";
-import {simulateCostPercentiles} from "../../../../src/lib/analyses/risk/risk.js";
+import {simulatePlanRisk} from "../../../../src/lib/analyses/risk/risk.js";
 import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
 import {withPriceBooks} from "../../../../src/lib/inputs/catalog/catalog-prices.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
@@ -182,7 +182,7 @@ describe("a hybrid plan", () => {
   test("explains and simulates its total", () => {
     const month = planned.cost?.month.plan ?? 0;
     expect(explain(withoutOrder(planned), catalog, "cost.month.plan").value).toBe(month);
-    const range = simulateCostPercentiles(withoutOrder(planned), catalog, {marks: {}, draws: 40, seed: 1});
+    const range = simulatePlanRisk(planned.scenario, catalog, {marks: {}, draws: 40, seed: 1}).risk.results.month;
     expect(range?.p10).toBeLessThan(1.5 * month);
     expect(range?.p90).toBeGreaterThan(month);
   });

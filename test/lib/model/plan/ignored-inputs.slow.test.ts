@@ -15,7 +15,7 @@ import {aws, onprem} from "../../../support/priced.js";
 const profiles = "--classes edge:40:1:2:1,dc:5:3:30:2";
 const twoClouds = "--provider aws --regions us,eu --region-providers eu:gcp";
 
-const listMessages = async (flags: string) => (await commandLine(`plan --format csv ${flags}`)).said;
+const listMessages = async (flags: string) => (await commandLine(`plan --format scenario ${flags}`)).said;
 
 test("the CLI says that server settings have no effect on existing hosts", async () => {
   expect(String(await listMessages("--server 32x512"))).toMatch(/server settings have no effect/);
@@ -102,9 +102,9 @@ describe("the warning", () => {
   });
 
   test.each([
-    "plan --format bom",
-    "plan --format order",
-    "plan --format storage",
+    "bom --format csv",
+    "bom --table purchases --format csv",
+    "bom --table storage --format csv",
     "grow --rows schedule",
     "explain totals.nodes.plan",
     "risk --draws 100",
@@ -118,7 +118,7 @@ describe("the warning", () => {
 
 test("a cloud without the chosen families gets the same instances as without the choice", async () => {
   const listItems = async (flags: string, region: string) =>
-    csvParse((await commandOutput(`plan --format bom ${twoClouds} ${flags}`)).slice(1))
+    csvParse((await commandOutput(`bom --format csv ${twoClouds} ${flags}`)).slice(1))
       .filter((row) => row.Region?.startsWith(region) && row.Tier)
       .map((row) => `${row.Quantity} ${row.Item}`);
 

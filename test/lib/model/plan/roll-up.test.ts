@@ -6,7 +6,6 @@ import {bomLineRoleIds, getBomRoleDisplayName} from "../../../../src/lib/inputs/
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {type BomSubtotal, groupIdenticalBomLines} from "../../../../src/lib/model/plan/roll-up.js";
-import {billRecords} from "../../../support/bill-records.js";
 import {sumBomByComponentRole, sumBomByTier} from "../../../support/bom-subtotals.js";
 import {catalog} from "../../../support/library.js";
 import {scenarioPresets} from "../../../support/presets.js";
@@ -43,11 +42,11 @@ describe("a grouped BOM", () => {
   /** Returns the role ID for a display name. */
   const findRole = (name: string) => bomLineRoleIds.find((role) => getBomRoleDisplayName(role) === name) ?? name;
 
-  test("matches an independent group-by-role aggregation of the CSV export", () => {
+  test("matches an independent group-by-role aggregation of the BOM lines", () => {
     for (const {input} of scenarioPresets) {
       const planned = plan(input, catalog);
       const frame = aq
-        .from(billRecords(withoutOrder(planned), catalog, ""))
+        .from(planned.bill.map(({role, total, nodes}) => ({role, vcpu_total: total.vcpu.plan, nodes: nodes.plan})))
         .groupby("role")
         .rollup({vcpu: aq.op.sum("vcpu_total"), nodes: aq.op.sum("nodes")})
         .objects() as {role: string; vcpu: number; nodes: number}[];

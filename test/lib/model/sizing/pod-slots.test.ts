@@ -1,5 +1,4 @@
 import {describe, expect, test} from "vitest";
-import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
 import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
 import {findWaysToSave} from "../../../../src/lib/analyses/designs/offers/savings.js";
 import {runSteps} from "../../../../src/lib/analyses/designs/steps.js";
@@ -11,8 +10,8 @@ import {planInstalledNodes} from "../../../../src/lib/model/plan/existing-design
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {proposeHigherPodLimit} from "../../../../src/lib/notices/pod-limit.js";
-import {formatBomAsCsv} from "../../../../src/lib/outputs/bom.js";
 import {catalog, pricedCatalog} from "../../../support/library.js";
+import {readBomCsv} from "../../../support/tables.js";
 
 const hub = {clusters: 600, machines: 15_000, observabilityNodes: "own"} as const;
 const OFF = {"nkp-autoscaler": 0};
@@ -127,21 +126,16 @@ describe("pod slots", () => {
 });
 
 describe("the BOM's CSV", () => {
-  const readRows = (input: ScenarioInput) =>
-    formatBomAsCsv(buildBom(plan(input, catalog)))
-      .trim()
-      .split(/\r?\n/);
+  const readRows = (input: ScenarioInput) => readBomCsv(plan(input, catalog));
 
-  test("marks the tiers that the NKP installer does not build in a last column", () => {
-    const [header, ...rows] = readRows({etcdNodes: "own"});
-    expect(header).toMatch(/,Installation$/);
-    expect(rows.filter((row) => row.endsWith(",Not built by the NKP installer"))).toEqual([
-      expect.stringContaining("Dedicated etcd")
+  test("marks the tiers that the NKP installer does not build", () => {
+    expect(readRows({etcdNodes: "own"}).filter(({Installation}) => Installation)).toMatchObject([
+      {Tier: "Dedicated etcd", Installation: "Not built by the NKP installer"}
     ]);
   });
 
   test("has no such column on another platform", () => {
-    expect(readRows({etcdNodes: "own", platform: "flux"})[0]).not.toContain("Installation");
+    expect(readRows({etcdNodes: "own", platform: "flux"}).columns).not.toContain("Installation");
   });
 });
 

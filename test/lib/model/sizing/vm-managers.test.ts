@@ -1,14 +1,14 @@
 import {describe, expect, test} from "vitest";
-import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
 import {explain} from "../../../../src/lib/analyses/explain/explain.js";
 import {analyzeZoneClusterAndRegionOutages} from "../../../../src/lib/analyses/failure/failure.js";
 import {findWorstFailure} from "../../../../src/lib/analyses/failure/messages.js";
+import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {initialExampleScenario as xl} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {formatBomAsCsv} from "../../../../src/lib/outputs/bom.js";
 import {pricedCatalog} from "../../../support/library.js";
+import {readPurchaseCsv} from "../../../support/tables.js";
 
 const onprem = await pricedCatalog("onprem");
 const planXl = (input: ScenarioInput = {}) => plan({...xl, ...input}, onprem);
@@ -39,8 +39,11 @@ describe("Prism Central and vCenter instances", () => {
     expect(included.cost?.notIncluded.map(({id}) => id)).not.toContain("prism-central");
   });
 
-  test("are listed in the BOM export", () => {
-    expect(formatBomAsCsv(buildBom(planXl())).match(/2 × Large/g)).toHaveLength(3);
+  test("are prerequisites in the purchase list", () => {
+    const rows = readPurchaseCsv(forecastGrowth({...xl, sizedFor: "today", horizon: 1}, onprem, "2027-01-01"));
+    const managers = rows.filter(({Item}) => Item === "Prerequisite: Prism Central");
+    const perRegion = {Quantity: "2", Specification: expect.stringMatching(/^Large/), Notes: "Not priced"};
+    expect(managers).toMatchObject(["us-west", "us-east", "eu"].map((Region) => ({Region, ...perRegion})));
   });
 
   test("explain their limit", () => {
