@@ -12,7 +12,7 @@ const FORECAST = "grow --format json";
 const exportCommands = [
   "plan --format json",
   ...["bom", "purchases", "storage", "network"].map((table) => `bom --table ${table} --format csv`),
-  ...["months", "schedule", "purchases", "payments"].map((rows) => `grow --rows ${rows}`)
+  ...["months", "schedule", "payments"].map((rows) => `grow --rows ${rows}`)
 ];
 
 /** Each of these takes as long as all of the exports together, so the scenarios take turns with them. */

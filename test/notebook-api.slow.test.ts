@@ -45,12 +45,12 @@ describe("the notebook API", () => {
 
   test("forecast() grows by 20% a year, and starts at the cost that grow reports", async () => {
     const rows = forecast(fleet, {today});
-    const {money} = JSON.parse(await commandOutput(`grow ${flags}`));
+    const {summary} = JSON.parse(await commandOutput(`grow ${flags}`));
     expect(rows.find(({month}) => month === 12)).toMatchObject({
       clusters: 360,
       date: "2028-02-01"
     });
-    expect(rows[0]?.monthlyUsd).toBeCloseTo(money.eachMonth, 0);
+    expect(rows[0]?.monthlyUsd).toBeCloseTo(summary.monthlyUsd, 0);
   });
 
   test("designs() has the ranking of the designs command, and scenarios that reproduce it", async () => {

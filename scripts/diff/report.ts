@@ -34,8 +34,10 @@ const formatChange = (change: number): string => `${change > 0 ? "+" : ""}${(100
 
 /** Reads today's nodes and amortized monthly cost, and the TCO, from the JSON of `headroom grow`. */
 function readFigures(output: string): Figures {
-  const {months, money} = JSON.parse(output);
-  return {nodes: months.at(-1).bought.instances.plan, cost: money.amortizedMonthly, TCO: money.tco};
+  const {forecast, summary, months, money} = JSON.parse(output);
+  // The other commit can be a release up to 0.12.0, which writes headroom.growth/1.
+  if (!summary) return {nodes: months.at(-1).bought.instances.plan, cost: money.amortizedMonthly, TCO: money.tco};
+  return {nodes: forecast.at(-1).nodes, cost: summary.amortizedMonthlyUsd, TCO: summary.tcoUsd};
 }
 
 /** Lists a scenario's settings, except for its size. A list or a record is named without its contents. */

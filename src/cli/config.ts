@@ -1,6 +1,7 @@
 // Implements `headroom config`, which generates configuration files, diffs them, or validates component flags.
 
-import {formatActionWithDeadlineAndReason} from "../lib/analyses/growth/actions.js";
+import {buildActionPlan, formatActionWithDeadlineAndReason} from "../lib/analyses/growth/actions.js";
+import {forecastGrowth} from "../lib/analyses/growth/forecast.js";
 import {formatCount} from "../lib/common/text/format.js";
 import {withErrorPrefix} from "../lib/common/text/parse.js";
 import {toFlagName} from "../lib/inputs/scenario/fields.js";
@@ -9,7 +10,6 @@ import {completeScenario} from "../lib/inputs/scenario/scenario.js";
 import {specifiesGrowth, withFleetSize} from "../lib/model/fleet/projection.js";
 import {planBom} from "../lib/model/plan/bom-plan.js";
 import {listManagementClusterDemands} from "../lib/model/plan/hardware.js";
-import {buildExportedGrowthForecast} from "../lib/outputs/released/exported-forecast.js";
 import {toJsonForm} from "../lib/outputs/released/scenario-json.js";
 import {type VersionsToValidateAgainst, validateFlagsAndServiceAccounts} from "../operations/config/check/check.js";
 import type {ConfigAndAlertGenerationInputs, TargetComponentVersions} from "../operations/config/context.js";
@@ -66,10 +66,9 @@ export async function runConfigCommand(call: CliInvocation): Promise<PartialComm
       : withErrorPrefix("--management-cluster", () => parseFlagChoice(ids, requestedId));
   const clusterPlan = targetConfigFilesAtManagementCluster(bomPlan.ordered, id ?? bomPlan.ordered.selectedClusterId);
 
-  const growthSummary = specifiesGrowth(input)
-    ? buildExportedGrowthForecast(bomPlan.inputs, await call.loadPricedCatalog(input), today)
-    : undefined;
-  const actions = growthSummary?.actions.map((action) => formatActionWithDeadlineAndReason(action, today)) ?? [];
+  const forecast = specifiesGrowth(input) && forecastGrowth(bomPlan.inputs, await call.loadPricedCatalog(input), today);
+  const steps = forecast ? buildActionPlan(forecast, forecast.catalog) : [];
+  const actions = steps.map((action) => formatActionWithDeadlineAndReason(action, today));
   const versions = resolveTargetComponentVersions(clusterPlan.scenario, parseVersionFlags(command, tables), tables);
 
   const {check, diff, out} = command;

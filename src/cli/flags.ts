@@ -86,7 +86,7 @@ const formats = {
   verify: ["text", "json", "markdown"]
 } as const;
 const rowTables = {
-  grow: ["months", "schedule", "purchases", "payments"],
+  grow: ["months", "schedule", "payments"],
   risk: ["results", "parameters", "tornado"]
 } as const;
 const scripts = {verify: ["fio", "promql", "kubectl"], cluster: ["script"]} as const;

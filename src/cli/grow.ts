@@ -19,8 +19,8 @@ import {listExistingNodeGroups} from "../lib/model/nodes/existing-nodes.js";
 import {type Plan, plan} from "../lib/model/plan/plan.js";
 import {formatMissedRequirements} from "../lib/outputs/designs.js";
 import {formatForecastReport, formatForecastRiskReport} from "../lib/outputs/growth.js";
-import {formatForecastCsv, formatPaymentsCsv, formatPurchasesCsv} from "../lib/outputs/released/growth-csv.js";
-import {buildForecastJson} from "../lib/outputs/released/growth-json.js";
+import {buildGrowthFile} from "../lib/outputs/growth-file.js";
+import {formatForecastCsv, formatPaymentsCsv} from "../lib/outputs/released/growth-csv.js";
 import {formatScheduleCsv} from "../lib/outputs/schedule.js";
 import type {ParsedCommand} from "./arguments.js";
 import type {CliEnvironment, PartialCommandResult} from "./environment.js";
@@ -64,7 +64,7 @@ function buildGrowReport(command: ParsedCommand, forecast: GrowthForecast, link:
   const missedRequirements = findForecastMisses(forecast);
   const missed = formatMissedRequirements(missedRequirements, getDisplayCurrency(growth.scenario));
 
-  if (format === "json") return {...buildForecastJson(forecast, catalog), risk, missedRequirements};
+  if (format === "json") return {...buildGrowthFile(forecast), risk, missedRequirements};
   if (format === "table") {
     const sections = [
       missed,
@@ -75,7 +75,7 @@ function buildGrowReport(command: ParsedCommand, forecast: GrowthForecast, link:
   }
   if (rows === "months") return formatForecastCsv(forecast, catalog, link, risk?.bands);
   if (rows === "schedule") return formatScheduleCsv(buildOrderSchedule(forecast), getDisplayCurrency(growth.scenario));
-  return (rows === "purchases" ? formatPurchasesCsv : formatPaymentsCsv)(forecast, catalog, link);
+  return formatPaymentsCsv(forecast, catalog, link);
 }
 
 /** Returns warnings about flags that have no effect, each with the reason. */

@@ -22,6 +22,7 @@ import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {getProviderMetadata} from "../lib/inputs/catalog/vocabulary.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {completeScenario} from "../lib/inputs/scenario/scenario.js";
+import {specifiesGrowth} from "../lib/model/fleet/projection.js";
 import {planBom} from "../lib/model/plan/bom-plan.js";
 import {plan} from "../lib/model/plan/plan.js";
 import {formatPlanComparisonCsv, formatPlanDiffPullRequestComment} from "../lib/outputs/compare.js";
@@ -30,7 +31,6 @@ import {formatMissedRequirements} from "../lib/outputs/designs.js";
 import {formatExplanationJson, formatExplanationTree} from "../lib/outputs/explanation.js";
 import {buildPlanFile, formatPlanJson} from "../lib/outputs/plan-file.js";
 import {formatPlanReport} from "../lib/outputs/plan-text.js";
-import {buildExportedGrowthForecast} from "../lib/outputs/released/exported-forecast.js";
 import {toJsonForm} from "../lib/outputs/released/scenario-json.js";
 import {formatMonteCarloResultsCsv, formatSensitivityCsv, formatUncertainParametersCsv} from "../lib/outputs/risk.js";
 import {formatMonteCarloReport} from "../lib/outputs/risk-text.js";
@@ -163,7 +163,6 @@ async function runCompare(call: CliInvocation, parsed: ParsedCommand): Promise<P
     const pricedCatalog = await call.loadPricedCatalog(input);
     const planned = planBom(input, pricedCatalog);
     printIgnoredInputs(planned.ordered, call.files, `${file}: `);
-    const growthSummary = buildExportedGrowthForecast(planned.inputs, pricedCatalog, today);
     const forecast = forecastGrowth(input, pricedCatalog, today);
     forecasts.push(forecast);
     plans.push({
@@ -173,7 +172,7 @@ async function runCompare(call: CliInvocation, parsed: ParsedCommand): Promise<P
       catalog: pricedCatalog,
       money: forecast.money,
       ledger: summarizeLedger(forecast),
-      ...(growthSummary && {growthSummary})
+      amortizedTotalUsd: specifiesGrowth(planned.inputs) ? forecast.months.at(-1)?.spent?.plan : undefined
     });
   }
 

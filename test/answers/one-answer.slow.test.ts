@@ -85,7 +85,7 @@ async function readCli(flags: readonly string[], {today, saved}: AgreementCase):
     amortized: {bom: sumBom("Amortized monthly (USD)"), sweep: Math.round(Number(swept?.usd_month))},
     tco: {
       table: readNumber(table, /^\S+ TCO +\$([\d,]+)/m),
-      grow: Math.round(JSON.parse(await run("grow --format json")).money.tco),
+      grow: Math.round(JSON.parse(await run("grow --format json")).summary.tcoUsd),
       json: Math.round(summary.tcoUsd)
     },
     capacity: {table: readNumber(table, /Capacity:\s([\d,]+)\scluster/) || null, json: summary.capacityClusters},

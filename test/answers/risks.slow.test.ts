@@ -117,8 +117,8 @@ test("the memo gives each growth case the payments of `headroom grow`", async ()
 
   expect(headings).toEqual(["Cash, 2027", "Cash, 2028", "Cash, 2029"]);
   for (const [index, plan] of plans.entries()) {
-    const {money} = JSON.parse((await plan.run("grow --format json")).output);
-    expect(cash[index]).toBe(Math.round(money.total));
+    const {payments} = JSON.parse((await plan.run("grow --format json")).output);
+    expect(cash[index]).toBe(Math.round(sum(payments, ({totalUsd}: {totalUsd: number}) => totalUsd)));
   }
 });
 

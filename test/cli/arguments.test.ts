@@ -15,7 +15,7 @@ describe("default output format", () => {
     ["sweep --out rows.csv --parquet", "csv", "csv"],
     ["bom --format csv", "csv", "csv"],
     ["plan --details", "table", "table"],
-    ["grow --rows purchases", "csv", "csv"],
+    ["grow --rows schedule", "csv", "csv"],
     ["risk --rows tornado", "csv", "csv"]
   ])("headroom %s defaults to %s on a terminal and %s in a pipe", (line, atTerminal, piped) => {
     expect([parse(line, true).format, parse(line).format]).toEqual([atTerminal, piped]);

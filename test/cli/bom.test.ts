@@ -27,7 +27,7 @@ describe.each([
     totalRow: "First order"
   }
 ])("the reports for $name", async ({flags, code, rate, totalRow}) => {
-  const {money} = JSON.parse(await commandOutput(`grow ${flags}`));
+  const {summary} = JSON.parse(await commandOutput(`grow ${flags}`));
   const rows = csvParse((await commandOutput(`bom --format csv ${flags}`)).slice(1));
   const reports = {
     plan: await commandOutput(`plan --format table ${flags}`),
@@ -43,7 +43,7 @@ describe.each([
   const costs = ["Upfront", "Monthly", "Amortized monthly"].map((name) => Math.round(total(`${name} (${code})`)));
 
   test("bom --format csv adds up to the forecast's initial upfront, monthly and amortized costs", () => {
-    expect(costs).toEqual([money.atStart, money.eachMonth, money.amortizedMonthly].map(convert).map(near));
+    expect(costs).toEqual([summary.upfrontUsd, summary.monthlyUsd, summary.amortizedMonthlyUsd].map(convert).map(near));
   });
 
   test("bom --format table shows the same totals as plan --format csv", () => {
@@ -60,10 +60,7 @@ describe.each([
       const names = ["Upfront (CapEx)", "Monthly (OpEx)", "Amortized monthly", "3-year TCO"];
 
       expect(costNamesIn(text)).toEqual(names);
-      expect(names.map((name) => readRowNumbers(text, name)[0])).toEqual([
-        ...costs.map(near),
-        convert(money.total + money.depreciation)
-      ]);
+      expect(names.map((name) => readRowNumbers(text, name)[0])).toEqual([...costs.map(near), convert(summary.tcoUsd)]);
     }
   );
 

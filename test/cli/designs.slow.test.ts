@@ -10,9 +10,10 @@ describe("headroom designs", () => {
     const {designs} = await readJson(`designs ${fleet}`);
     expect(designs[0]).toMatchObject({isRecommended: true, meetsRequirements: true, managementClusters: 4});
 
-    for (const {flags, tco} of designs) expect((await readJson(`grow ${fleet} ${flags}`.trim())).money.tco).toBe(tco);
+    for (const {flags, tco} of designs)
+      expect((await readJson(`grow ${fleet} ${flags}`.trim())).summary.tcoUsd).toBe(tco);
     const files = {"design.json": JSON.stringify(designs[0].scenario)};
-    expect(JSON.parse(await commandOutput("grow --scenario design.json --format json", files)).money.tco).toBe(
+    expect(JSON.parse(await commandOutput("grow --scenario design.json --format json", files)).summary.tcoUsd).toBe(
       designs[0].tco
     );
   });

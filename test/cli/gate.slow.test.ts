@@ -72,13 +72,15 @@ describe("600 clusters on existing hosts, growing 20% a year", async () => {
     expect((await run(GROW, 620, "2028-06-15")).over).toBe("");
   });
 
-  test("marks the overdue order as late in the schedule, the purchases and the action plan", async () => {
+  test("marks the overdue order as late in the CSV file, the JSON and the action plan", async () => {
     const {output} = await run("grow --rows schedule", 736, "2028-02-15");
     const now = csvParse(output.slice(1)).filter((row) => row["Order by"] === "2028-02-15");
     expect(new Set(now.map(({Late}) => Late))).toEqual(new Set(["yes"]));
 
-    const {purchases, actions} = JSON.parse((await run("grow", 736, "2028-02-15")).output);
-    expect(purchases[0]).toMatchObject({month: 0, late: true});
+    const {schedule, actions} = JSON.parse((await run("grow", 736, "2028-02-15")).output);
+    expect(
+      schedule.find(({month, approvedOn}: {month: number; approvedOn: unknown}) => !month && !approvedOn)
+    ).toMatchObject({late: true});
     expect(actions).toContainEqual(expect.objectContaining({kind: "reserve", date: "2028-02-15", late: true}));
   });
 

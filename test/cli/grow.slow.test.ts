@@ -1,4 +1,6 @@
+import {range, sum} from "d3-array";
 import {describe, expect, test} from "vitest";
+import type {GrowthFile} from "../../src/lib/outputs/growth-file.js";
 import {commandLine, commandOutput} from "../support/cli-files.js";
 
 describe("headroom grow", () => {
@@ -11,13 +13,29 @@ describe("headroom grow", () => {
     expect(fromFile.growth).toMatchObject({clustersPercent: 50, horizon: 12, leadMonths: 1, leadDays: 0});
     const table = JSON.parse(await commandOutput("grow --milestones fleet.csv --horizon 6 --format json", files));
     expect(table.growth).toMatchObject({mode: "milestones", milestones: [{date: "2027-03-01", clusters: 400}]});
-    expect(table.months[6]).toMatchObject({date: "2027-09-01", clusters: 400, machines: 8_000});
+    expect(table.forecast[6]).toMatchObject({date: "2027-09-01", clusters: 400, machines: 8_000});
     const saved = {"plan.json": await commandOutput("plan --milestones fleet.csv --horizon 6", files)};
-    expect(JSON.parse(await commandOutput("grow --scenario plan.json", saved)).months.at(-1)).toMatchObject({
+    expect(JSON.parse(await commandOutput("grow --scenario plan.json", saved)).forecast.at(-1)).toMatchObject({
       clusters: 400
     });
     expect(JSON.parse(await commandOutput("grow --step 3 --purchase-months 6")).growth.step).toBe(3);
   });
+
+  test.each(["--hosts new --growth-percent 80", "--provider aws --commitment 1yr", "--sized-for first-order"])(
+    "has the key figures of the plan, and rows that add up to them: %s",
+    async (flags) => {
+      const file: GrowthFile = JSON.parse(await commandOutput(`grow --clusters 300 ${flags}`));
+      const {schema, summary, forecast, schedule, payments} = file;
+      expect(schema).toBe("headroom.growth/2");
+      expect(summary).toEqual(JSON.parse(await commandOutput(`plan --clusters 300 ${flags}`)).summary);
+      expect(forecast.map(({month}) => month)).toEqual(range(37));
+      expect(sum(schedule, ({month, upfrontUsd}) => (month ? 0 : upfrontUsd))).toBeCloseTo(summary.upfrontUsd, 1);
+      expect(sum(schedule, ({paidOn, upfrontUsd}) => (paidOn ? upfrontUsd : 0))).toBeCloseTo(
+        sum(payments, ({purchasesUsd, renewalsUsd}) => purchasesUsd + renewalsUsd),
+        1
+      );
+    }
+  );
 
   test("fails the --fail-on check if a capacity limit or the budget is exceeded within the planning horizon", async () => {
     const fleet = "grow --clusters 300 --basis guide --mode linear --per month --clusters-number 10";

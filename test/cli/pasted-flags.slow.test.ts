@@ -25,7 +25,7 @@ describe.each([
     const {designs, savings, relaxations, withinBudget} = await readJson(`designs ${fleet}`);
     const rows: {flags: string; tco: number}[] = [...designs, ...relaxations, ...savings, withinBudget ?? []].flat();
     expect(rows.some(({flags}) => flags.startsWith("--replace"))).toBe(true);
-    for (const {flags, tco} of rows) expect((await readJson(`grow ${fleet} ${flags}`)).money.tco, flags).toBe(tco);
+    for (const {flags, tco} of rows) expect((await readJson(`grow ${fleet} ${flags}`)).summary.tcoUsd, flags).toBe(tco);
 
     const printed = findFlags(await run(`designs ${fleet}`)).map((flags) => splitInShell(flags).join(" "));
     expect(new Set(printed)).toEqual(new Set(rows.map(({flags}) => flags).filter(Boolean)));
@@ -45,7 +45,7 @@ describe.each([
 
     for (const [index, entry] of entries.entries())
       for (const flags of findFlags(entry)) {
-        const {tco} = (await readJson(`grow ${fleet} ${flags}`)).money;
+        const tco = (await readJson(`grow ${fleet} ${flags}`)).summary.tcoUsd;
         expect(rows[index], flags).toContain(` $${Math.round(tco).toLocaleString("en-US")}`);
       }
   });

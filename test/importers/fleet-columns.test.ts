@@ -91,7 +91,7 @@ describe("a later column", () => {
   const forecast = async (name: string, columns: string) => {
     const files = {"a.csv": readFileSync(finding(name), "utf8")};
     const flags = `--columns ${columns} --today 2027-01-04 --format json`;
-    const {months} = JSON.parse((await commandLine(`grow a.csv ${flags}`, files)).output);
+    const {forecast: months} = JSON.parse((await commandLine(`grow a.csv ${flags}`, files)).output);
     return (date: string) => months.find((month: {date: string}) => month.date.startsWith(date));
   };
 

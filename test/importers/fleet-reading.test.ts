@@ -200,7 +200,7 @@ describe("a reimport", () => {
     async (flags) => {
       const {output, said} = await commandLine(`grow ${flags} --format json`, texts);
       // Frankfurt grows to 300, and Dublin's 400 grow 20% a year for three years.
-      expect(JSON.parse(output).months.at(-1).clusters).toBe(300 + Math.round(400 * 1.2 ** 3));
+      expect(JSON.parse(output).forecast.at(-1).clusters).toBe(300 + Math.round(400 * 1.2 ** 3));
       expect(said.join()).not.toMatch(/place-by-load|shrink/);
     }
   );

@@ -110,7 +110,7 @@ describe("the growth rate estimated from cluster snapshots", () => {
     const snapshots = [120, 130, 140].map((count, month) =>
       snapshotOn(new Date(1.79e12 + month * 2_629_800_000).toISOString(), count)
     );
-    const grown = JSON.parse((await headroom(line, snapshots)).output).months;
+    const grown = JSON.parse((await headroom(line, snapshots)).output).forecast;
     expect([grown.length - 1, grown.at(-1).clusters]).toEqual([months, clusters]);
   });
 

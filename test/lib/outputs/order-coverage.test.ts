@@ -7,8 +7,8 @@ import {getPlanHardwareTotals} from "../../../src/lib/model/plan/hardware.js";
 import {type Plan, plan} from "../../../src/lib/model/plan/plan.js";
 import {buildFirstOrderRows} from "../../../src/lib/outputs/order-items.js";
 import type {PurchaseOrderRow} from "../../../src/lib/outputs/order-row.js";
-import {listReleasedPurchases} from "../../../src/lib/outputs/released/purchases.js";
 import {operations, pricedCatalog} from "../../support/library.js";
+import {sumOrdered} from "../../support/purchases.js";
 
 const catalog = await pricedCatalog("onprem");
 const RETAILER =
@@ -51,22 +51,20 @@ describe("the first order on existing hosts", () => {
     "clusters=1500&regions=a,b,c&centraliseMetrics=true&layout=regional"
   ])("matches the order schedule: %s", (query) => {
     const {rows, forecast} = buildOrder(query);
-    const {reserved, reservedDiskGiB} = listReleasedPurchases(forecast)[0] ?? {};
     expect(sumFirstOrder(rows)).toEqual({
-      vcpu: reserved?.after.vcpu,
-      memoryGiB: reserved?.after.memoryGiB,
-      diskGiB: reservedDiskGiB
+      vcpu: sumOrdered(forecast, "vcpu", 0),
+      memoryGiB: sumOrdered(forecast, "memoryGiB", 0),
+      diskGiB: sumOrdered(forecast, "diskGiB", 0)
     });
 
     const objectTB = sum(rows, ({list, unit, quantity}) => (list === "order" && unit === "TB" ? quantity : 0));
-    expect(objectTB).toBeGreaterThanOrEqual(Number(reserved?.after.objectTB));
+    expect(objectTB).toBeGreaterThanOrEqual(forecast.periods[0].plan.totals.objectTB.plan);
   });
 
   test("covers the schedule if regions peak in different months", () => {
     const {rows, forecast} = buildOrder("clusters=1500&regions=a,b,c&centraliseMetrics=true");
-    const reserved = listReleasedPurchases(forecast)[0]?.reserved?.after;
-    expect(sumFirstOrder(rows).vcpu).toBeGreaterThanOrEqual(Number(reserved?.vcpu));
-    expect(sumFirstOrder(rows).memoryGiB).toBeGreaterThanOrEqual(Number(reserved?.memoryGiB));
+    expect(sumFirstOrder(rows).vcpu).toBeGreaterThanOrEqual(sumOrdered(forecast, "vcpu", 0));
+    expect(sumFirstOrder(rows).memoryGiB).toBeGreaterThanOrEqual(sumOrdered(forecast, "memoryGiB", 0));
   });
 
   test("adds nothing for a fleet that does not grow", () => {
@@ -82,8 +80,7 @@ describe("the first order on existing hosts", () => {
     const added = sum(during.bill, ({managementCluster, total}) => (managementCluster === "mc2" ? total.vcpu.plan : 0));
     // The original management cluster keeps its size, next to the new one.
     const peak = countVcpu(before) + added;
-    const reserved = listReleasedPurchases(forecast).findLast((purchase) => purchase.month <= month)?.reserved?.after;
     expect(added).toBeGreaterThan(0);
-    expect(reserved?.vcpu).toBeGreaterThanOrEqual(peak);
+    expect(sumOrdered(forecast, "vcpu", month)).toBeGreaterThanOrEqual(peak);
   });
 });

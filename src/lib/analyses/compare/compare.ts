@@ -42,7 +42,7 @@ export interface NamedPlanToCompare {
   /** The catalog that the plan was made with, including its price book. */
   readonly catalog: Catalog;
   /** The amortized cost of the plan's forecast. It is missing if the scenario does not specify growth. */
-  readonly growthSummary?: {readonly outlook: {readonly total: number | undefined}};
+  readonly amortizedTotalUsd?: number | undefined;
   readonly money?: ForecastCostTotals | undefined;
   /** The parts of the TCO, which explain how it differs from another plan's. */
   readonly ledger?: LedgerSummary | undefined;
@@ -96,7 +96,7 @@ const totalFigures: FigureReaders<Plan> = {
 
 const horizonFigures: FigureReaders<NamedPlanToCompare> = {
   usdInAll: ({money}) => money?.total,
-  usdAhead: ({growthSummary: forecast}) => forecast?.outlook.total,
+  usdAhead: ({amortizedTotalUsd}) => amortizedTotalUsd,
   usdTco: ({money}) => money?.tco,
   usdDepreciation: ({money}) => money?.depreciation
 };

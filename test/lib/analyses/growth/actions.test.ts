@@ -3,38 +3,35 @@ import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {buildExportedGrowthForecast} from "../../../../src/lib/outputs/released/exported-forecast.js";
+import {toForecastRows} from "../../../../src/lib/outputs/notebook-rows.js";
 import {LIGHT_NKP} from "../../../support/nkp.js";
 import {aws, onprem} from "../../../support/priced.js";
 
 const TODAY = "2026-12-22";
-const summarize = (input: ScenarioInput, catalog = onprem) =>
-  buildExportedGrowthForecast(plan(input, catalog).scenario, catalog, TODAY);
+function summarize(input: ScenarioInput, catalog = onprem) {
+  const forecast = forecastGrowth(plan(input, catalog).scenario, catalog, TODAY);
+  return {forecast, fleets: forecast.months.map(({fleet}) => fleet), actions: buildActionPlan(forecast, catalog)};
+}
 
 describe("the monthly forecast up to a target fleet size and date", () => {
-  test("is undefined without a growth target", () => {
-    expect(summarize({clusters: 60})).toBeUndefined();
-  });
-
-  test("runs from next month to the target date, with yearly costs that add up to the total", () => {
-    const outlook = summarize({clusters: 60, to: 200, by: "2028-12-01"})?.outlook;
-    expect(outlook?.months).toHaveLength(24);
-    expect(outlook?.months[0]).toMatchObject({date: "2027-01-01", clusters: 60, machines: 1_200});
-    expect(outlook?.months.at(-1)).toMatchObject({date: "2028-12-01", clusters: 200, machines: 4_000});
-    expect(outlook?.years.map(({year, months}) => [year, months])).toEqual([[2027, 12], [2028, 11]]); // biome-ignore format: pairs
-    const cents = (outlook?.months ?? []).slice(0, -1).map(({usd}) => Math.round(100 * (usd ?? Number.NaN)));
-    expect(outlook?.total).toBeCloseTo(cents.reduce((a, b) => a + b) / 100, 6);
-    expect(outlook?.years.reduce((sum, {usd}) => sum + usd, 0)).toBeCloseTo(outlook?.total ?? 0, 6);
+  test("runs from next month to the target date, with monthly costs that add up to the total", () => {
+    const {
+      fleets,
+      forecast: {months}
+    } = summarize({clusters: 60, to: 200, by: "2028-12-01"});
+    expect(fleets).toHaveLength(24);
+    expect(fleets[0]).toMatchObject({date: "2027-01-01", clusters: 60, machines: 1_200});
+    expect(fleets.at(-1)).toMatchObject({date: "2028-12-01", clusters: 200, machines: 4_000});
+    const cents = months.slice(0, -1).map(({cost}) => Math.round(100 * (cost?.plan ?? Number.NaN)));
+    expect(months.at(-1)?.spent?.plan).toBeCloseTo(cents.reduce((a, b) => a + b) / 100, 6);
   });
 
   test("treats a past target date as next month", () => {
-    expect(summarize({clusters: 60, to: 70, by: "2020-01-01"})?.outlook.months.map(({clusters}) => clusters)).toEqual([
-      60, 70
-    ]);
+    expect(summarize({clusters: 60, to: 70, by: "2020-01-01"}).fleets.map(({clusters}) => clusters)).toEqual([60, 70]);
   });
 
   test("looks at most ten years ahead", () => {
-    expect(summarize({clusters: 60, to: 70, by: "2050-01-01"})?.outlook.months).toHaveLength(121);
+    expect(summarize({clusters: 60, to: 70, by: "2050-01-01"}).fleets).toHaveLength(121);
   });
 });
 
@@ -109,7 +106,7 @@ describe("the schedule of actions that fleet growth requires", () => {
       workerGiB: 32
     };
     const forecast = summarize({clusters: 85, provider: "aws", to: 140, by: "2028-12-01", ownNodes}, aws);
-    expect(forecast?.outlook.months[0]?.has).toMatchObject({vcpu: 36, memoryGiB: 144});
+    expect(toForecastRows(forecast.forecast)[0]).toMatchObject({vcpu: 36, memoryGiB: 144});
     expect(forecast?.actions.map(({what}) => what).filter((what) => what.startsWith("Start"))).toEqual([]);
   });
 });

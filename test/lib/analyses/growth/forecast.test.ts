@@ -6,9 +6,9 @@ import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js"
 import {subtractLeadTime} from "../../../../src/lib/model/fleet/projection.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {addPurchaseNumber, listReleasedPurchases} from "../../../../src/lib/outputs/released/purchases.js";
 import {catalog} from "../../../support/library.js";
 import {aws, onprem} from "../../../support/priced.js";
+import {listForecastPurchases} from "../../../support/purchases.js";
 
 const TODAY = "2026-11-22";
 
@@ -126,17 +126,12 @@ describe("growth forecast", () => {
     } as const;
     const forecast = forecastGrowth({clusters: 300, basis: "guide", ...input}, catalog, TODAY);
     const {tiers} = forecast;
-    const coveringPurchase = listReleasedPurchases(forecast).find(({month, lastsTo}) => month <= 21 && lastsTo >= 21);
-    expect(coveringPurchase?.added.nodes).toBeGreaterThan(0);
-    expect(tiers.map((tier) => addPurchaseNumber(tier, forecast))).toMatchObject([
-      {date: "2028-09-01", orderBy: coveringPurchase?.orderBy, purchase: coveringPurchase?.number}
-    ]);
+    const covering = listForecastPurchases(forecast).find(({month, lastsTo}) => month <= 21 && lastsTo >= 21);
+    expect(covering?.items.some(({quantity}) => quantity > 0)).toBe(true);
+    expect(tiers).toMatchObject([{date: "2028-09-01", orderBy: covering?.orderBy}]);
     const clouds = forecastGrowth({clusters: 900, priceBook: "aws", provider: "aws"}, aws, TODAY);
     expect(clouds.scaleOuts.length).toBeGreaterThan(0);
-    for (const scaleOut of clouds.scaleOuts) {
-      const purchase = listReleasedPurchases(clouds).find(({date}) => date === scaleOut.date)?.number;
-      expect(addPurchaseNumber(scaleOut, clouds)).toMatchObject({orderBy: scaleOut.date, purchase});
-    }
+    for (const {orderBy, date} of clouds.scaleOuts) expect(orderBy).toBe(date);
   });
 
   test("reports when and in which region the next management cluster is needed", () => {

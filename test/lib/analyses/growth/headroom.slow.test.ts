@@ -15,9 +15,9 @@ import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.j
 import {addMonths} from "../../../../src/lib/model/base/forecast-dates.js";
 import {evaluateFleet} from "../../../../src/lib/model/fleet/resolve-design.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
-import {listReleasedPurchases} from "../../../../src/lib/outputs/released/purchases.js";
 import {fixedMachineLimit} from "../../../support/machine-limit.js";
 import {catalogs as books} from "../../../support/priced.js";
+import {sumOrdered} from "../../../support/purchases.js";
 import {scenario} from "../../../support/scenarios.js";
 import {tries} from "../../../support/tries.js";
 
@@ -186,17 +186,11 @@ describe("the forecast of remaining capacity", () => {
 function fitsIn(month: number, planned: Plan, forecast: GrowthForecast): boolean {
   const {months, scaleOuts, growth} = forecast;
   const start = months[0]?.plan as Plan;
-  const done = listReleasedPurchases(forecast).filter((item) => item.month <= month);
   const maxCount = (first: number, counts: readonly number[]) => Math.max(first, ...counts);
   const isManaged = planned.management.regions.every(({name, managementClusters}, index) => {
     const later = scaleOuts.flatMap((rise) => (rise.region === name && rise.month <= month ? rise.to : []));
     return managementClusters <= maxCount(start.management.regions[index]?.managementClusters ?? 0, later);
   });
-  const hostsIn = (name: string, key: "hosts" | "drives") =>
-    maxCount(
-      0,
-      done.flatMap((item) => item[key].flatMap(({region, after}) => (region === name ? after : [])))
-    );
   const lines = (candidate: Plan) => candidate.provisioned?.lines ?? [];
   const total = (boughtLines: NonNullable<Plan["provisioned"]>["lines"], key: "vcpu" | "memoryGiB") =>
     sum(boughtLines, (item) => item.count.plan * item[key].plan);
@@ -205,12 +199,11 @@ function fitsIn(month: number, planned: Plan, forecast: GrowthForecast): boolean
   if (hosts === "new")
     return (planned.cost?.hosts ?? []).every(
       (regionHosts) =>
-        regionHosts.hosts.plan <= hostsIn(regionHosts.region, "hosts") &&
-        regionHosts.drives.plan <= hostsIn(regionHosts.region, "drives")
+        regionHosts.hosts.plan <= sumOrdered(forecast, "server", month, regionHosts.region) &&
+        regionHosts.drives.plan <= sumOrdered(forecast, "drives", month, regionHosts.region)
     );
-  const reserved = done.at(-1)?.reserved?.after;
   return (["vcpu", "memoryGiB"] as const).every(
-    (resource) => total(lines(planned), resource) <= (reserved?.[resource] ?? 0)
+    (resource) => total(lines(planned), resource) <= sumOrdered(forecast, resource, month)
   );
 }
 

@@ -7,8 +7,8 @@ import {describeOrder} from "../../../../src/lib/analyses/growth/orders/describe
 import type {OrderItem} from "../../../../src/lib/analyses/growth/orders/item.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {listReleasedPurchases} from "../../../../src/lib/outputs/released/purchases.js";
 import {aws, onprem} from "../../../support/priced.js";
+import {listForecastPurchases} from "../../../support/purchases.js";
 
 const TODAY = "2026-12-28";
 const metrics = {
@@ -58,8 +58,14 @@ describe("outgrown servers", () => {
     const month = months.findIndex(({fleet}) => fleet.date === money?.serversOutgrownOn);
     const {cost} = months[month]?.plan ?? {};
 
-    expect(listReleasedPurchases(forecast).find((purchase) => purchase.month === month)).toMatchObject({
-      hosts: [{before: 0, added: cost?.hosts[0]?.hosts.plan}],
+    expect(listForecastPurchases(forecast).find((purchase) => purchase.month === month)).toMatchObject({
+      items: expect.arrayContaining([
+        expect.objectContaining({
+          kind: "server",
+          quantity: cost?.hosts[0]?.hosts.plan,
+          total: cost?.hosts[0]?.hosts.plan
+        })
+      ]),
       upfront: cost?.upfront.plan
     });
     expect(money?.later).toBeGreaterThanOrEqual(Number(cost?.upfront.plan));

@@ -7,6 +7,7 @@ import {forecastRemainingCapacity} from "../../../../src/lib/analyses/growth/cap
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {describeMigrations} from "../../../../src/lib/analyses/growth/migrations.js";
 import {buildOrderSchedule, buildOrderTable} from "../../../../src/lib/analyses/growth/orders/table.js";
+import {getElasticRunway} from "../../../../src/lib/analyses/growth/runway.js";
 import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
 import {USD} from "../../../../src/lib/common/text/currency.js";
 import {formatUsd} from "../../../../src/lib/common/text/format.js";
@@ -17,7 +18,6 @@ import {evaluateFleet} from "../../../../src/lib/model/fleet/resolve-design.js";
 import {scaleScenarioToClusterCount} from "../../../../src/lib/model/placement/fleet-scaling.js";
 import {divideRetained, fillEmptiest} from "../../../../src/lib/model/placement/retained.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
-import {selectExportedParts} from "../../../../src/lib/outputs/released/exported-forecast.js";
 import {formatScheduleCsv} from "../../../../src/lib/outputs/schedule.js";
 import {pricedCatalogs} from "../../../support/library.js";
 import {fixedMachineLimit} from "../../../support/machine-limit.js";
@@ -134,7 +134,7 @@ describe("capacity", () => {
       ).violations.pools.some(({resource}) => resource !== "storageGB");
 
     expect([enough, enough + 1].map(lacksNodes)).toEqual([false, true]);
-    expect(selectExportedParts(result).capacity.enough).toBe(26_000 / 20);
+    expect(forecastRemainingCapacity(result, getElasticRunway(result)).enough).toBe(26_000 / 20);
   });
 });
 

@@ -1,21 +1,20 @@
-import {csvParse, rollup, sum} from "d3";
+import {rollup, sum} from "d3";
 import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
 import {forecastGrowth, type GrowthForecast} from "../../../../src/lib/analyses/growth/forecast.js";
 import {describeOrder} from "../../../../src/lib/analyses/growth/orders/describe.js";
+import type {OrderItemKind} from "../../../../src/lib/analyses/growth/orders/item.js";
 import {explainPaymentsVsAmortizedCost} from "../../../../src/lib/analyses/growth/payments.js";
+import {GB_PER_GIB} from "../../../../src/lib/common/engine/formula-compiler.js";
 import {formatNumber, formatUsd} from "../../../../src/lib/common/text/format.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
-import {hardwareResourceNames} from "../../../../src/lib/model/base/bill.js";
 import {subtractLeadTime} from "../../../../src/lib/model/fleet/projection.js";
 import {getPlanHardwareTotals} from "../../../../src/lib/model/plan/hardware.js";
 import type {Plan} from "../../../../src/lib/model/plan/plan.js";
-import {formatPurchasesCsv} from "../../../../src/lib/outputs/released/growth-csv.js";
-import {buildHardwareAndCostForecast} from "../../../../src/lib/outputs/released/outlook.js";
-import {listReleasedPurchases} from "../../../../src/lib/outputs/released/purchases.js";
 import {catalog} from "../../../support/library.js";
 import {aws, catalogs as books, onprem} from "../../../support/priced.js";
+import {listForecastPurchases, sumOrdered} from "../../../support/purchases.js";
 import {tries} from "../../../support/tries.js";
 
 const DECEMBER = "2026-12-21";
@@ -60,7 +59,7 @@ describe("forecast payments", () => {
       DECEMBER
     );
     const {months, payments} = forecast;
-    expect(listReleasedPurchases(forecast)).toEqual([]);
+    expect(listForecastPurchases(forecast)).toEqual([]);
     const inCents = (values: readonly number[]) => sum(values.map((usd) => Math.round(usd * 100)));
     const paid = inCents(payments.map(({total}) => total));
     expect(inCents([months.at(-1)?.spent?.plan ?? Number.NaN])).toBe(paid);
@@ -100,7 +99,7 @@ describe("forecast payments", () => {
 
 function expectAgreement(forecast: GrowthForecast, priceBook: keyof typeof books): void {
   const {months, payments} = forecast;
-  const purchases = listReleasedPurchases(forecast);
+  const purchases = listForecastPurchases(forecast);
   const [start, ...years] = payments;
   const {cost} = forecast.periods[0].plan;
   if (!cost || !start) throw new Error("The plan has no prices.");
@@ -108,7 +107,7 @@ function expectAgreement(forecast: GrowthForecast, priceBook: keyof typeof books
   const traffic = sum(cost.lines.map(({kind, month}) => (kind === "transfer" ? month.plan : 0)));
   expect(Number(months[0]?.paid?.byMonth) - Number(months[0]?.metered)).toBeCloseTo(cost.eachMonth.plan - traffic, 1);
   const paidFor = purchases
-    .filter(({month, onHosts}) => onHosts || month < months.length - 1)
+    .filter(({month}) => priceBook === "onprem" || month < months.length - 1)
     .map(({upfront}) => upfront ?? Number.NaN);
   // A cloud's initial commitments do not count as an order.
   const forStart = priceBook === "onprem" ? start.purchased : 0;
@@ -117,8 +116,6 @@ function expectAgreement(forecast: GrowthForecast, priceBook: keyof typeof books
   const residual = sum(payments.map(({total}) => total)) - (months.at(-1)?.spent?.plan ?? Number.NaN);
   expect(residual).toBeGreaterThan(-0.005);
   if (cost.upfront.plan === 0 && purchases.every(({upfront}) => upfront === 0)) expect(residual).toBeCloseTo(0, 1);
-  for (const {month, costBefore, costAfter} of purchases)
-    expect([costBefore, costAfter]).toEqual([months[month - 1]?.cost?.plan, months[month]?.cost?.plan]);
 }
 
 describe("order-by date calculation", () => {
@@ -164,31 +161,19 @@ describe("purchase schedule", () => {
   test("has a purchase for the period in which the fleet outgrows its hardware", () => {
     const forecast = forecastGrowth(smallToMedium, catalog, NOVEMBER);
     const {months} = forecast;
-    const purchases = listReleasedPurchases(forecast);
+    const purchases = listForecastPurchases(forecast);
     expect(purchases.length).toBe(1);
     const [only] = purchases;
     expect(only).toMatchObject({
-      number: 1,
       month: 12,
       date: "2027-12-01",
       orderBy: "2027-09-01",
       late: false,
       lastsTo: 14
     });
-    expect(only).toMatchObject({
-      onHosts: false,
-      hosts: [],
-      costBefore: undefined,
-      costAfter: undefined,
-      upfront: undefined
-    });
-    const before = months[11]?.plan;
-    const after = months[13]?.plan;
-    for (const {role, region, added} of only?.lines ?? []) {
-      const line = (source: typeof before) => source?.bill.find((item) => item.role === role && item.region === region);
-      expect(added.nodes).toBe(Math.max(0, (line(after)?.nodes.plan ?? 0) - (line(before)?.nodes.plan ?? 0)));
-      expect(added.vcpu).toBe(Math.max(0, (line(after)?.total.vcpu.plan ?? 0) - (line(before)?.total.vcpu.plan ?? 0)));
-    }
+    expect(only?.upfront).toBeUndefined();
+    const [before = 0, after = 0] = [11, 13].map((month) => months[month]?.plan.totals.vcpu.plan);
+    expect(sum(only?.items ?? [], ({quantity, size}) => quantity * (size?.vcpu ?? 0))).toBe(after - before);
   });
 
   test("reserves capacity on existing hosts one year at a time", async () => {
@@ -209,31 +194,29 @@ describe("purchase schedule", () => {
           DECEMBER
         );
         const {months} = forecast;
-        const purchases = listReleasedPurchases(forecast);
+        const purchases = listForecastPurchases(forecast);
         const findPeak = (size: (plan: Plan) => number, last = months.length) =>
           Math.max(...months.slice(0, last + 1).map(({plan}) => size(plan)));
-        const outlook = buildHardwareAndCostForecast(forecast, onprem);
         const reserved = buildActionPlan(forecast, onprem).filter(({kind}) => kind === "reserve");
         expect(reserved).toHaveLength(purchases.length);
         expect(purchases.length).toBeLessThanOrEqual(Math.ceil(input.horizon / 12));
-        for (const [index, {late, month, lastsTo, reserved: reservation}] of purchases.entries()) {
-          const after = reservation?.after;
+        for (const [index, {late, month, lastsTo, items}] of purchases.entries()) {
+          const held = (kind: OrderItemKind) => sumOrdered(forecast, kind, month);
+          const peak = (key: "vcpu" | "memoryGiB") =>
+            findPeak((plan) => getPlanHardwareTotals(plan)[key].plan, lastsTo);
           expect([index, late]).toEqual([index, false]);
-          expect(after?.vcpu).toBe(findPeak((plan) => getPlanHardwareTotals(plan).vcpu.plan, lastsTo));
-          expect(after?.memoryGiB).toBe(findPeak((plan) => getPlanHardwareTotals(plan).memoryGiB.plan, lastsTo));
-          // Object storage is reserved in tenths of a TB, so less growth than that needs no order.
-          const peakTB = findPeak(({totals}) => totals.objectTB.plan, lastsTo);
-          expect(Math.ceil(10 * (after?.objectTB ?? 0))).toBe(Math.ceil(10 * peakTB));
-          expect(
-            Math.abs(
-              (after?.storageGB ?? 0) / findPeak((plan) => getPlanHardwareTotals(plan).storageGB.plan, lastsTo) - 1
-            )
-          ).toBeLessThan(0.01);
-          expect(outlook.months[month]?.has.vcpu).toBe(after?.vcpu);
-          const addsVcpu = after?.vcpu !== reservation?.before.vcpu;
-          expect(reserved[index]?.what.includes(`${formatNumber(after?.vcpu ?? 0)} vCPU`)).toBe(addsVcpu);
+          expect([held("vcpu"), held("memoryGiB")]).toEqual([peak("vcpu"), peak("memoryGiB")]);
+          // Each region reserves object storage in tenths of a TB, and each disk is rounded up to an orderable size.
+          const spareTB = held("objectTB") - findPeak(({totals}) => totals.objectTB.plan, lastsTo);
+          expect(spareTB).toSatisfy((tb: number) => tb > -1e-9 && tb < 0.1 * rest.regions.length + 1e-9);
+          const peakGB = findPeak((plan) => getPlanHardwareTotals(plan).storageGB.plan, lastsTo);
+          expect(held("diskGiB") * GB_PER_GIB).toBeGreaterThan(0.99 * peakGB);
+          const addsVcpu = items.some(({kind}) => kind === "vcpu");
+          expect(reserved[index]?.what.includes(`${formatNumber(held("vcpu"))} vCPU`)).toBe(addsVcpu);
         }
-        expect(purchases.at(-1)?.reserved?.after.vcpu).toBe(findPeak((plan) => getPlanHardwareTotals(plan).vcpu.plan));
+        expect(sumOrdered(forecast, "vcpu", months.length)).toBe(
+          findPeak((plan) => getPlanHardwareTotals(plan).vcpu.plan)
+        );
       }),
       {numRuns: tries(24)}
     );
@@ -242,10 +225,11 @@ describe("purchase schedule", () => {
   test("reserves the peak vCPU and the peak memory of the months that a reservation covers", () => {
     const forecast = forecastGrowth({clusters: 1_990, centraliseMetrics: true, horizon: 12}, onprem, DECEMBER);
     const {months} = forecast;
-    const purchases = listReleasedPurchases(forecast);
+    const purchases = listForecastPurchases(forecast);
     const listTotals = (key: "vcpu" | "memoryGiB") => months.map(({plan}) => getPlanHardwareTotals(plan)[key].plan);
     const peak = {vcpu: Math.max(...listTotals("vcpu")), memoryGiB: Math.max(...listTotals("memoryGiB"))};
-    expect(purchases).toMatchObject([{orderBy: DECEMBER, late: false, reserved: {after: peak}}]);
+    expect(purchases).toMatchObject([{orderBy: DECEMBER, late: false}]);
+    expect({vcpu: sumOrdered(forecast, "vcpu", 0), memoryGiB: sumOrdered(forecast, "memoryGiB", 0)}).toEqual(peak);
   });
 
   const threeRegions = ["region-1", "region-2", "region-3"].map((name) => ({name, share: 1 / 3}));
@@ -265,7 +249,7 @@ describe("purchase schedule", () => {
     const hosts = steady.months[0]?.plan.cost?.hosts ?? [];
     const upfront = sum(hosts, (item) => item.hosts.plan * 24_200 + item.drives.plan * 12 * 751);
     expect(upfront).toBeGreaterThan(0);
-    expect(listReleasedPurchases(steady)).toMatchObject([{month: 0, late: false, upfront}]);
+    expect(listForecastPurchases(steady)).toMatchObject([{month: 0, late: false, upfront}]);
   });
 
   test("covers a whole period with the first order", () => {
@@ -276,12 +260,12 @@ describe("purchase schedule", () => {
     const servers = sum(hosts.map((item) => item.hosts.plan));
     const drives = sum(hosts.map((item) => item.drives.plan));
     expect(servers).toBeGreaterThan(sum(forecast.current.cost?.hosts ?? [], (item) => item.hosts.plan));
-    expect(listReleasedPurchases(forecast)[0]).toMatchObject({
+    expect(listForecastPurchases(forecast)[0]).toMatchObject({
       month: 0,
       lastsTo: 11,
       upfront: servers * 24_200 + drives * 12 * 751
     });
-    expect(listReleasedPurchases(forecast).map(({late}) => late)).not.toContain(true);
+    expect(listForecastPurchases(forecast).map(({late}) => late)).not.toContain(true);
     const orders = buildActionPlan(forecast, onprem).filter(({kind, date}) => kind === "order" && date === DECEMBER);
     expect(orders.map(({what}) => what)).toEqual([`Order ${servers} servers and ${drives} sets of hard drives`]);
     expect(orders[0]?.why).toContain("growth to January 2028. Estimated delivery: March 21, 2027");
@@ -324,26 +308,15 @@ describe("purchase schedule", () => {
         const {clustersPercent} = input;
         const base = {clusters, hosts: "new"} as const;
         if (clustersPercent <= 0)
-          expect(listReleasedPurchases(forecastGrowth({...base, ...input}, onprem, NOVEMBER))).toHaveLength(1);
+          expect(listForecastPurchases(forecastGrowth({...base, ...input}, onprem, NOVEMBER))).toHaveLength(1);
         const scenario = {...base, machines: clusters * density, ...(cloud && {priceBook: "aws" as const})};
         const forecast = forecastGrowth({...scenario, ...input}, cloud ? aws : onprem, NOVEMBER);
-        for (const {fleet, plan} of forecast.months) {
-          const bought = listReleasedPurchases(forecast).flatMap(({month, hosts}) =>
-            month <= fleet.month ? hosts : []
-          );
-          expect(sum(bought, ({added}) => added)).toBeGreaterThanOrEqual(
+        for (const {fleet, plan} of forecast.months)
+          expect(sumOrdered(forecast, "server", fleet.month)).toBeGreaterThanOrEqual(
             sum(plan.cost?.hosts ?? [], ({hosts}) => hosts.plan)
           );
-        }
-        for (const {lines, hosts, machines, added} of listReleasedPurchases(forecast)) {
-          for (const amount of hardwareResourceNames)
-            expect(added[amount]).toBe(
-              [...(cloud ? machines : lines)].reduce((sum, item) => sum + item.added[amount], 0)
-            );
-          expect(lines.length + hosts.length).toBeGreaterThan(0);
-          for (const line of lines)
-            for (const amount of hardwareResourceNames) expect(line.added[amount]).toBeGreaterThanOrEqual(0);
-        }
+        for (const {items} of listForecastPurchases(forecast))
+          expect(items.filter(({kind, quantity}) => quantity > 0 && kind !== "recurring")).not.toEqual([]);
       }),
       {numRuns: tries(40)}
     );
@@ -373,7 +346,7 @@ describe("purchase schedule", () => {
       aws,
       NOVEMBER
     );
-    const [larger, many] = listReleasedPurchases(forecast);
+    const [larger, many] = listForecastPurchases(forecast);
     const describeMonth = (purchase: typeof larger) =>
       describeOrder(
         forecast.orders.filter(({month}) => month === purchase?.month),
@@ -389,13 +362,16 @@ describe("purchase schedule", () => {
     expect(describeMonth(many)).toBe("10 × m6a.xlarge");
     expect(many?.upfront).toBeCloseTo(3 * year.m6a, 0);
 
-    const rows = csvParse(formatPurchasesCsv(forecast, aws, "").slice(1)).filter(
-      ({purchase, region}) => purchase === "1" && region === "eu-west-1"
-    );
-    expect(rows.map(({kind, item, nodes_added, terms_vcpu}) => [kind, item, nodes_added, terms_vcpu])).toEqual([
-      ["machines", "r6i.xlarge", "3", ""],
-      ["machines", "m6a.xlarge", "-2", ""],
-      ["terms", "r6i", "", "12"]
-    ]);
+    const inEurope = larger?.items.filter(({region}) => region === "eu-west-1") ?? [];
+    const listAdded = (wanted: OrderItemKind) =>
+      Object.fromEntries(
+        rollup(
+          inEurope.filter(({kind}) => kind === wanted),
+          (same) => sum(same, ({quantity}) => quantity),
+          ({name, family}) => family ?? name
+        )
+      );
+    expect(listAdded("instance")).toEqual({"r6i.xlarge": 3, "m6a.xlarge": -2});
+    expect(listAdded("commitment")).toEqual({r6i: 12});
   });
 });

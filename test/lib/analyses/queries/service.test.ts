@@ -1,4 +1,5 @@
 import {describe, expect, test} from "vitest";
+import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
 import {forecastRemainingCapacity} from "../../../../src/lib/analyses/growth/capacity-table.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {getBomRunway} from "../../../../src/lib/analyses/growth/runway.js";
@@ -14,7 +15,6 @@ import {
 import type {Catalog} from "../../../../src/lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {buildExportedGrowthForecast} from "../../../../src/lib/outputs/released/exported-forecast.js";
 import {catalog, priceBook} from "../../../support/library.js";
 import {onprem as priced} from "../../../support/priced.js";
 
@@ -86,7 +86,7 @@ describe("the Web Worker's query service", () => {
     const {scenario} = plan(input, priced);
     const ahead = forecastGrowth(scenario, priced, today);
     const capacity = forecastRemainingCapacity(ahead, getBomRunway(ahead));
-    const {actions} = buildExportedGrowthForecast(scenario, priced, today) ?? {};
+    const actions = buildActionPlan(ahead, priced);
     const {enough, months, shortages} = forecast;
     expect([{rows: capacity.rows, enough, months, shortages}, forecast.actions]).toEqual([capacity, actions]);
     // Only a distant resource may differ from its exact row, and it must carry what its row says.

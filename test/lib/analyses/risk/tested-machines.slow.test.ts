@@ -18,7 +18,7 @@ describe("the tested maximum of Machines", () => {
   test("gives the TCO that overriding it does", async () => {
     const effect = findEffect(input);
     const raised = await runGrow("--set tested/machine=39000");
-    expect(effect).toMatchObject({likely: 26_000, from: 13_000, to: 39_000, atTo: raised.money.tco});
+    expect(effect).toMatchObject({likely: 26_000, from: 13_000, to: 39_000, atTo: raised.summary.tcoUsd});
     expect(effect?.atTo).toBeLessThan(Number(effect?.tco));
     expect(effect?.atFrom).toBeGreaterThan(Number(effect?.tco));
   });
