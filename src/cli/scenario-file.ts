@@ -5,6 +5,7 @@ import {toScenarioFile} from "../lib/inputs/scenario/file.js";
 import {lockMachineRatio} from "../lib/inputs/scenario/machine-ratio.js";
 import type {UnsealedResult} from "../lib/inputs/scenario/saved-result.js";
 import {pickNonDefaultFields} from "../lib/inputs/scenario/scenario.js";
+import {toStandardNames} from "../lib/inputs/scenario/short-forms.js";
 import {withExplicitStartDate} from "../lib/model/fleet/projection.js";
 import type {CliInvocation} from "./invocation.js";
 import {readSavedScenario} from "./saved-scenario.js";
@@ -33,7 +34,7 @@ export async function formatShortScenario(
     ...(changed.server && typed.server && {server: typed.server}),
     ...(changed.vmSizes && typed.vmSizes && {vmSizes: typed.vmSizes})
   };
-  return `${formatJson(toScenarioFile(settings, result), "", true)}\n`;
+  return `${formatJson(toScenarioFile(toStandardNames(settings), result), "", true)}\n`;
 }
 
 const isEmpty = (object: object): boolean => Object.values(object).every((value) => value === undefined);

@@ -178,6 +178,21 @@ describe("plan --format scenario", () => {
     expect(text.split("\n").findIndex((line) => line.includes('"saved"'))).toBe(12);
   });
 
+  test("writes the names and keywords of the flags, and keeps its result when it is read", async () => {
+    const given = "--centralize-metrics true --etcd-nodes dedicated --existing-hosts hosts:8,cores:32";
+    const text = await commandOutput(`plan --format scenario ${given}`);
+    expect(JSON.parse(text)).toMatchObject({
+      centralizeMetrics: true,
+      etcdNodes: "dedicated",
+      existingHosts: {hosts: 8}
+    });
+    expect(text).not.toMatch(/centraliseMetrics|ownHosts|"own"/);
+    expect(await commandLine("plan fleet.json --format scenario", {"fleet.json": text})).toMatchObject({
+      output: text,
+      said: []
+    });
+  });
+
   test.each([flags, "--clusters 7 --machines 100 --regions a:0.7,b:0.3@eu-west-1 --provider eks", "--machines 3000"])(
     "reads back as the same plan: %s",
     async (given) => {

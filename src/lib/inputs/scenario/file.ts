@@ -59,7 +59,7 @@ import {
   omitFieldsAtDerivedDefaults,
   resolvePriceBookId
 } from "./scenario.js";
-import {describeUnknownField, expandShortForms, implyGrowthMode} from "./short-forms.js";
+import {describeUnknownField, expandShortForms, implyGrowthMode, toStandardNames} from "./short-forms.js";
 import {nameOwnBook, readPlanFromPage} from "./site-plan.js";
 
 /**
@@ -286,7 +286,7 @@ export function parseGrowthSettingsFile(text: string): ParsedGrowthSettingsFile 
 
 /** Formats a scenario file with exactly these settings, and with their result and comparison if those are given. */
 export function formatScenarioFile(input: ScenarioInput, result?: UnsealedResult, comparison = ""): string {
-  const content = {...toScenarioFile(omitResult(input), result), ...(comparison && {comparison})};
+  const content = {...toScenarioFile(toStandardNames(omitResult(input)), result), ...(comparison && {comparison})};
   return `${JSON.stringify(content, null, 2)}\n`;
 }
 

@@ -3,7 +3,7 @@
 import {isObject} from "../../common/text/parse.js";
 import {suggestClosestName} from "../../common/text/suggest.js";
 import {type FieldKey, fieldKeys, findFieldKey, type ScenarioInput, scenarioFields, toFlagName} from "./fields.js";
-import {modernizeLegacyFlagName, toLegacyFlagValue} from "./flag-names.js";
+import {modernizeLegacyFlagName, modernizeLegacyFlagValue, toLegacyFlagValue} from "./flag-names.js";
 import {findInfrastructureOptionByName} from "./runs-on.js";
 
 type Settings = Readonly<Record<string, unknown>>;
@@ -37,6 +37,17 @@ export function expandShortForms(settings: Settings): Settings {
     return [key, Object.hasOwn(scenarioFields, key) ? expandValue(key as FieldKey, value) : value];
   });
   return expandManagedService(Object.fromEntries(entries));
+}
+
+/** Returns settings under the names and keywords of their flags, such as `etcdNodes: "dedicated"`, for a file to keep. */
+export function toStandardNames(settings: object): Settings {
+  const names = new Map<string, string>(Array.from(settingAliases, ([alias, key]) => [key, alias]));
+  const entries = Object.entries(settings).map(([key, value]) => {
+    const isKeyword = Object.hasOwn(scenarioFields, key) && scenarioFields[key as FieldKey].type === "choice";
+    const isText = typeof value === "string";
+    return [names.get(key) ?? key, isKeyword && isText ? modernizeLegacyFlagValue(toFlagName(key), value) : value];
+  });
+  return Object.fromEntries(entries);
 }
 
 /** Keeps only the later of a setting's two names, as spreading an object does with one name. */
