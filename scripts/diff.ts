@@ -10,8 +10,9 @@ import {generateScenarios} from "./diff/scenarios.js";
 const FORECAST = "grow --format json";
 
 const exportCommands = [
-  ...["json", "csv", "bom", "order", "storage", "network"].map((format) => `plan --format ${format}`),
-  ...["months", "schedule", "purchases", "payments"].map((rows) => `grow --rows ${rows}`)
+  "plan --format json",
+  ...["bom", "purchases", "storage", "network"].map((table) => `bom --table ${table} --format csv`),
+  ...["months", "schedule", "payments"].map((rows) => `grow --rows ${rows}`)
 ];
 
 /** Each of these takes as long as all of the exports together, so the scenarios take turns with them. */

@@ -178,20 +178,35 @@ describe("plan --format scenario", () => {
     expect(text.split("\n").findIndex((line) => line.includes('"saved"'))).toBe(12);
   });
 
+  test("writes the names and keywords of the flags, and keeps its result when it is read", async () => {
+    const given = "--centralize-metrics true --etcd-nodes dedicated --existing-hosts hosts:8,cores:32";
+    const text = await commandOutput(`plan --format scenario ${given}`);
+    expect(JSON.parse(text)).toMatchObject({
+      centralizeMetrics: true,
+      etcdNodes: "dedicated",
+      existingHosts: {hosts: 8}
+    });
+    expect(text).not.toMatch(/centraliseMetrics|ownHosts|"own"/);
+    expect(await commandLine("plan fleet.json --format scenario", {"fleet.json": text})).toMatchObject({
+      output: text,
+      said: []
+    });
+  });
+
   test.each([flags, "--clusters 7 --machines 100 --regions a:0.7,b:0.3@eu-west-1 --provider eks", "--machines 3000"])(
     "reads back as the same plan: %s",
     async (given) => {
       const texts = {"fleet.json": await commandOutput(`plan --format scenario ${given}`)};
       expect(await commandOutput("plan --format scenario --scenario fleet.json", texts)).toBe(texts["fleet.json"]);
-      expect(await commandOutput("plan --format bom --scenario fleet.json", texts)).toBe(
-        await commandOutput(`plan --format bom ${given}`)
+      expect(await commandOutput("bom --format csv --scenario fleet.json", texts)).toBe(
+        await commandOutput(`bom --format csv ${given}`)
       );
     }
   );
 });
 
 describe("prices in the plan's currency", () => {
-  const planBom = (flags: string) => commandOutput(`plan --format bom --clusters 300 ${flags}`);
+  const planBom = (flags: string) => commandOutput(`bom --format csv --clusters 300 ${flags}`);
 
   test.each([
     ["--hosts new --server 32x512:7.68TB@12000EUR", "--hosts new --server 32x512:7.68TB@15000"],

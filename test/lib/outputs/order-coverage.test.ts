@@ -3,12 +3,12 @@ import {describe, expect, test} from "vitest";
 import {forecastGrowth} from "../../../src/lib/analyses/growth/forecast.js";
 import {parseScenarioQuery} from "../../../src/lib/inputs/scenario/link.js";
 import {withFleetSize} from "../../../src/lib/model/fleet/projection.js";
-import {planBom} from "../../../src/lib/model/plan/bom-plan.js";
 import {getPlanHardwareTotals} from "../../../src/lib/model/plan/hardware.js";
 import {type Plan, plan} from "../../../src/lib/model/plan/plan.js";
-import {buildPurchaseOrderRows, type PurchaseOrderRow} from "../../../src/lib/outputs/order.js";
-import {listReleasedPurchases} from "../../../src/lib/outputs/released/purchases.js";
+import {buildFirstOrderRows} from "../../../src/lib/outputs/order-items.js";
+import type {PurchaseOrderRow} from "../../../src/lib/outputs/order-row.js";
 import {operations, pricedCatalog} from "../../support/library.js";
+import {sumOrdered} from "../../support/purchases.js";
 
 const catalog = await pricedCatalog("onprem");
 const RETAILER =
@@ -18,7 +18,7 @@ function buildOrder(query: string) {
   const {input, problems} = parseScenarioQuery(`?${query}&basis=demand&v=8`, catalog);
   expect(problems).toEqual([]);
   const forecast = forecastGrowth(input, catalog, "2026-12-28");
-  return {forecast, rows: buildPurchaseOrderRows(planBom(input, catalog), catalog, operations.orders, forecast)};
+  return {forecast, rows: buildFirstOrderRows(forecast, operations.orders)};
 }
 
 /** Adds up the first order as its reader would, from the quantities and specifications. */
@@ -35,7 +35,7 @@ function sumFirstOrder(rows: readonly PurchaseOrderRow[]) {
   };
 }
 
-describe("the order list on existing hosts", () => {
+describe("the first order on existing hosts", () => {
   test("orders what a growing retailer requires at the end of its first quarter", () => {
     const {forecast, rows} = buildOrder(RETAILER);
     const {fleet} = forecast.months[3] ?? expect.unreachable();
@@ -51,27 +51,25 @@ describe("the order list on existing hosts", () => {
     "clusters=1500&regions=a,b,c&centraliseMetrics=true&layout=regional"
   ])("matches the order schedule: %s", (query) => {
     const {rows, forecast} = buildOrder(query);
-    const {reserved, reservedDiskGiB} = listReleasedPurchases(forecast)[0] ?? {};
     expect(sumFirstOrder(rows)).toEqual({
-      vcpu: reserved?.after.vcpu,
-      memoryGiB: reserved?.after.memoryGiB,
-      diskGiB: reservedDiskGiB
+      vcpu: sumOrdered(forecast, "vcpu", 0),
+      memoryGiB: sumOrdered(forecast, "memoryGiB", 0),
+      diskGiB: sumOrdered(forecast, "diskGiB", 0)
     });
 
     const objectTB = sum(rows, ({list, unit, quantity}) => (list === "order" && unit === "TB" ? quantity : 0));
-    expect(objectTB).toBeGreaterThanOrEqual(Number(reserved?.after.objectTB));
+    expect(objectTB).toBeGreaterThanOrEqual(forecast.periods[0].plan.totals.objectTB.plan);
   });
 
   test("covers the schedule if regions peak in different months", () => {
     const {rows, forecast} = buildOrder("clusters=1500&regions=a,b,c&centraliseMetrics=true");
-    const reserved = listReleasedPurchases(forecast)[0]?.reserved?.after;
-    expect(sumFirstOrder(rows).vcpu).toBeGreaterThanOrEqual(Number(reserved?.vcpu));
-    expect(sumFirstOrder(rows).memoryGiB).toBeGreaterThanOrEqual(Number(reserved?.memoryGiB));
+    expect(sumFirstOrder(rows).vcpu).toBeGreaterThanOrEqual(sumOrdered(forecast, "vcpu", 0));
+    expect(sumFirstOrder(rows).memoryGiB).toBeGreaterThanOrEqual(sumOrdered(forecast, "memoryGiB", 0));
   });
 
   test("adds nothing for a fleet that does not grow", () => {
     const {rows} = buildOrder("clusters=300&to=300&by=2029-01");
-    expect(rows.filter(({item}) => /^(CPU|RAM|Disk|Adjustment)/.test(item))).toEqual([]);
+    expect(rows.filter(({item}) => /^(CPU|RAM|Disk)/.test(item))).toEqual([]);
   });
 
   test("covers the peak during a scale-out", () => {
@@ -82,8 +80,7 @@ describe("the order list on existing hosts", () => {
     const added = sum(during.bill, ({managementCluster, total}) => (managementCluster === "mc2" ? total.vcpu.plan : 0));
     // The original management cluster keeps its size, next to the new one.
     const peak = countVcpu(before) + added;
-    const reserved = listReleasedPurchases(forecast).findLast((purchase) => purchase.month <= month)?.reserved?.after;
     expect(added).toBeGreaterThan(0);
-    expect(reserved?.vcpu).toBeGreaterThanOrEqual(peak);
+    expect(sumOrdered(forecast, "vcpu", month)).toBeGreaterThanOrEqual(peak);
   });
 });
