@@ -26,7 +26,8 @@ const tools: Programs = [
   ["prometheus-alertmanager", "prometheus-alertmanager"],
   ["promtool", "prometheus"],
   ["rclone", "rclone"],
-  ["shellcheck", "shellcheck"]
+  ["shellcheck", "shellcheck"],
+  ["soffice", "libreoffice-calc-nogui"]
 ];
 
 const programs = process.argv[2] === "browsers" ? browsers : tools;

@@ -1,6 +1,17 @@
 import type {Locator, Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
-import {clickInRail, enter, openAll, openDrawer, openPools, paths, settingsInAddress, visit} from "./browser.js";
+import {
+  clickInRail,
+  downloadText,
+  enter,
+  goTo,
+  openAll,
+  openDrawer,
+  openPools,
+  paths,
+  settingsInAddress,
+  visit
+} from "./browser.js";
 import {waitForCurrentResults} from "./rendering.js";
 
 /** A box applies its text after this pause. */
@@ -172,4 +183,23 @@ test("the rail warns when a slider takes a row past its target, and the fleet ta
     all.flatMap((cell) => (cell.scrollWidth > cell.clientWidth ? cell.ariaLabel : []))
   );
   expect(clipped).toEqual([]);
+});
+
+test("after an approval, a price and a server apply to later orders, and the order keeps its amount", async () => {
+  const {page} = await visit("pages/orders?clusters=150&provider=vsphere&hosts=new&server=32x512:7.68TB@21500");
+  await page.getByRole("button", {name: "Mark as approved"}).first().click();
+  await expect.poll(() => settingsInAddress(page).approved).toBeDefined();
+  await goTo(page, "BOM");
+  const row = page.locator(".purchases tbody tr").first();
+  await row.getByText("For later orders:").waitFor();
+
+  await retype(row.getByRole("textbox"), "$18,000");
+  await waitForCurrentResults(page);
+  expect(await row.textContent()).toContain("$21,500");
+  expect(await downloadText(page, "Purchase list")).toMatch(/,4,servers,21500,Once,86000,/);
+
+  await row.getByRole("combobox", {name: /^Cores/}).selectOption("48");
+  await waitForCurrentResults(page);
+  expect(await row.textContent()).toContain("$21,500");
+  expect(await row.getByRole("combobox", {name: /^Cores/}).inputValue()).toBe("48");
 });

@@ -5,6 +5,7 @@ import {
   countNetworkEquipment,
   formatFullestResource,
   formatPurchaseQuantity,
+  type HardwarePurchase,
   hasOwnedPurchases,
   isHardwarePurchase,
   type LicensePurchase,
@@ -15,6 +16,7 @@ import {
 import {formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatLongDate} from "../../lib/common/text/dates.js";
 import {formatCount, formatList, formatNumber} from "../../lib/common/text/format.js";
+import {getCurrentPrice} from "../../lib/model/cost/paid-prices.js";
 import {formatPurchaseCost, getPurchasesTitle, listDueRows} from "../../lib/outputs/purchases.js";
 import {createCostOrQuotaOverrideInput} from "../amount-input.js";
 import {type CurrentAndBaselinePlans, needsForecastForUpfront} from "../bom-table.js";
@@ -22,7 +24,7 @@ import {dimElementWhenStale, type ElementChild, el, type UpdatablePageSection} f
 import {patchChildren} from "../patch.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import {renderTable} from "../table.js";
-import {renderServerInputs, renderServerPriceInput} from "./server-inputs.js";
+import {renderServerInputs, renderServerPartInputs, renderServerPriceInput} from "./server-inputs.js";
 
 export type PurchaseTableState = Pick<CurrentAndBaselinePlans, "live" | "forecast">;
 
@@ -74,6 +76,7 @@ function renderPurchases(purchases: readonly Purchase[], state: PurchaseTableSta
   const rows = purchases.map((purchase) => {
     const isHardware = isHardwarePurchase(purchase);
     const isServer = isHardware && purchase.kind === "server" && !purchase.servers.ownedId;
+    const later = isHardware ? findLaterServer(purchase, purchases, live) : undefined;
     const notes = [...(isHardware ? [] : [purchase.specification]), ...listPurchaseNotes(purchase)];
     const isPriced = purchase.unitPrice !== undefined;
     const fullest =
@@ -85,6 +88,7 @@ function renderPurchases(purchases: readonly Purchase[], state: PurchaseTableSta
         "span",
         "",
         isServer ? renderServerInputs(purchase, live) : formatPurchaseQuantity(purchase),
+        later && !isServer && [el("small", "", "For later orders:"), renderServerPartInputs(later, live)],
         notes.length > 0 && el("small", "", notes.join(". ")),
         fullest && formatFullestResource(purchase) && el("small", "fullest", fullest, " with one server down")
       ),
@@ -93,7 +97,11 @@ function renderPurchases(purchases: readonly Purchase[], state: PurchaseTableSta
         Needed: purchase.required,
         Order: el("b", "number", formatNumber(purchase.quantity))
       }),
-      "Unit price": el("span", "number", renderUnitPrice(purchase, live)),
+      "Unit price": el(
+        "span",
+        "number",
+        later ? renderPaidPrice(purchase, later, live) : renderUnitPrice(purchase, live)
+      ),
       Cost: el("span", isPriced ? "number" : "number unpriced", formatPurchaseCost(purchase, live.currency))
     };
   });
@@ -125,6 +133,36 @@ function getRowId(purchase: Purchase, purchases: readonly Purchase[]): string {
   const position = purchases.filter(({kind}) => kind === purchase.kind).indexOf(purchase);
   return `buy-${purchase.kind}-${ownedId || encodeURIComponent(purchase.region) || position}`;
 }
+
+/**
+ * Returns the server that later orders would buy, for the first row of a region that orders none now. Approved and owned
+ * servers keep their size and price, so that row's inputs apply only to those orders.
+ */
+function findLaterServer(
+  purchase: HardwarePurchase,
+  purchases: readonly Purchase[],
+  {plan, catalog}: PlanRenderContext
+): HardwarePurchase | undefined {
+  const rows = purchases.filter(({kind, region}) => kind === "server" && region === purchase.region);
+  const servers = plan.cost?.hosts.find(({ownedId}) => !ownedId);
+  if (!servers || rows[0] !== purchase || rows.some(({quantity}) => quantity > 0)) return undefined;
+
+  const unitPrice = getCurrentPrice(
+    "server",
+    purchase.region,
+    servers.server,
+    plan.scenario,
+    catalog,
+    servers.drivesPerSet
+  );
+  return {...purchase, servers, unitPrice};
+}
+
+const renderPaidPrice = ({unitPrice = 0}: Purchase, later: HardwarePurchase, live: PlanRenderContext): ElementChild => [
+  formatUsdInCurrency(unitPrice, live.currency),
+  el("small", "", "For later orders:"),
+  renderServerPriceInput(later, live)
+];
 
 function renderUnitPrice(purchase: Purchase, live: PlanRenderContext): ElementChild {
   if (!isHardwarePurchase(purchase)) return createLicensePriceInput(purchase, live);

@@ -48,6 +48,15 @@ export function renderServerInputs(purchase: HardwarePurchase, {plan}: PlanRende
   );
 }
 
+/** Renders only the parts of a server. */
+export function renderServerPartInputs(purchase: HardwarePurchase, {plan}: PlanRenderContext): HTMLElement {
+  return el(
+    "span",
+    "pool-controls",
+    serverParts.map((part) => createPartSelect(part, purchase, plan.scenario))
+  );
+}
+
 function createCountInput(
   {region, owned, quantity}: HardwarePurchase,
   scenario: Scenario,

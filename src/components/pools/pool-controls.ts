@@ -8,7 +8,6 @@ import {formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import type {PoolSettings} from "../../lib/inputs/scenario/pool-choices.js";
 import {isQuorumPool, parsePoolChoice} from "../../lib/inputs/scenario/pool-choices.js";
 import {parseNodeShape} from "../../lib/inputs/scenario/vm-sizes.js";
-import {DISK_SIZE_INCREMENT_GIB} from "../../lib/model/cost/disk-size.js";
 import type {UpdatablePageSection} from "../dom.js";
 import {el, setText} from "../dom.js";
 import {createErrorMessageElement} from "../text-box.js";
@@ -99,9 +98,7 @@ export function createPoolControls(): UpdatablePageSection<PoolControlsState> {
       step: isQuorumPool(row.location.pool) && row.hardware.count % 2 ? "2" : "1",
       value: row.hardware.count
     });
-    disk.value = String(
-      row.chosen.disk ? row.diskGiB : DISK_SIZE_INCREMENT_GIB * Math.ceil(row.diskGiB / DISK_SIZE_INCREMENT_GIB)
-    );
+    disk.value = String(row.diskGiB);
     setText(error, "");
     for (const input of [count, size, disk]) input.ariaInvalid = null;
   }

@@ -19,8 +19,8 @@ export function buildCostNoteColumn(): ColumnDefinitions<BomLine> {
       return "The part of the upfront cost above that is for what you already have or approved";
     if (id === PREPURCHASED_HARDWARE_BOM_LINE_ID) return "Included in the order of servers. Do not order separately";
 
-    const isOnServers = runsOn || (objectTB && upfront);
-    return isOnServers ? "Share of the servers' cost, not a price. Do not order separately" : "";
+    if (objectTB && upfront) return "The hard drives that are ordered with the servers. Do not order them twice";
+    return runsOn ? "Share of the servers' cost, not a price. Do not order separately" : "";
   };
   return {"Cost note": describe};
 }

@@ -18,7 +18,6 @@ import {getHostRegion} from "../model/base/host-region.js";
 import {isAddedHostLine} from "../model/cost/added-hosts.js";
 import {findMachines, indexMonthlyPayments} from "../model/cost/bom-costs.js";
 import {type CostLineItem, getCostLineTermMonths} from "../model/cost/cost.js";
-import {roundUpToOrderableDiskGiB} from "../model/cost/disk-size.js";
 import {findServersOfLine} from "../model/cost/hosts.js";
 import {getHypervisorName} from "../model/cost/licenses.js";
 import {type CostCategory, createPricingContext, getCostItemLabel, getRegionCatalog} from "../model/cost/pricing.js";
@@ -148,8 +147,8 @@ export function measureCapacity({kind, name, region}: OrderItem, line: CostLineI
   if (!machines || getHostRegion(line.region, plan.scenario) !== region) return 0;
 
   const {disk, systemDisk} = machines;
-  const dataGiB = roundUpToOrderableDiskGiB(disk?.sizeGiB.plan ?? 0);
-  const systemGiB = roundUpToOrderableDiskGiB(systemDisk?.sizeGiB ?? 0);
+  const dataGiB = disk?.sizeGiB.plan ?? 0;
+  const systemGiB = systemDisk?.sizeGiB ?? 0;
   if (line.kind === "block") {
     const [type, sizeGiB] = isSystemDisk(line) ? [systemDisk?.item, systemGiB] : [disk?.item, dataGiB];
     return name === `${type} volumes` ? sizeGiB : 0;
@@ -225,7 +224,7 @@ function buildMachineParams(
   return {
     vcpu: vcpu.plan,
     memoryGiB: memoryGiB.plan,
-    diskGiB: roundUpToOrderableDiskGiB(sizeGiB),
+    diskGiB: sizeGiB,
     volumeCount: volumeCount > 1 && volumeCount,
     diskIops,
     volume: volume?.label ?? line.item.replace("/", ", "),

@@ -3,17 +3,16 @@
 import {countPrerequisite, listPrerequisites} from "../analyses/bom/prerequisites.js";
 import {describeVmManagerSize, listUnpricedRegionalVmManagers} from "../analyses/bom/vm-managers.js";
 import type {Plan} from "../model/plan/plan.js";
-import {listUnusedPriceWarnings} from "../notices/plan-notices.js";
-import {describeServerShortfall} from "../notices/server-notices.js";
+import {listInfeasibilityReasons, listUnusedPriceWarnings} from "../notices/plan-notices.js";
 import {type OrderTexts, type PurchaseOrderRow, renderItemText} from "./order-row.js";
 
-/** Lists a warning for each region whose chosen servers are too few or too small. */
-export function listServerWarnings(plan: Plan, texts: OrderTexts): PurchaseOrderRow[] {
-  return plan.scenario.regions.flatMap(({name: place}) => {
-    const shortfall = describeServerShortfall(plan, place);
-    return shortfall ? {list: "note" as const, ...renderItemText(texts, "list/shortfall", {shortfall}), place} : [];
-  });
-}
+/** Lists the reasons why the plan cannot be built. */
+export const listBuildWarnings = (plan: Plan, texts: OrderTexts): PurchaseOrderRow[] =>
+  listInfeasibilityReasons(plan).map((reason) => ({
+    list: "note",
+    ...renderItemText(texts, "list/infeasible", {reason}),
+    place: ""
+  }));
 
 /** Lists the warnings that a list with prices starts with. */
 export function listOrderWarnings(plan: Plan, texts: OrderTexts): PurchaseOrderRow[] {
@@ -24,7 +23,7 @@ export function listOrderWarnings(plan: Plan, texts: OrderTexts): PurchaseOrderR
       place: ""
     })
   );
-  return [...prices, ...listServerWarnings(plan, texts)];
+  return [...prices, ...listBuildWarnings(plan, texts)];
 }
 
 /** Lists what the management clusters require but the plan does not price, such as vCenter or a backup location. */

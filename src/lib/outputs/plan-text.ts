@@ -2,7 +2,7 @@
 
 import {groups} from "d3-array";
 import type {Bom} from "../analyses/bom/bom.js";
-import {getRequiredDiskGiB} from "../analyses/bom/disk-targets.js";
+import {getDiskSizeGiB} from "../analyses/bom/disk-targets.js";
 import {describeEndpointCost} from "../analyses/bom/endpoints.js";
 import {sumBomLines} from "../analyses/bom/groups.js";
 import {describeTiersOmittedByInstaller} from "../analyses/bom/installer-support.js";
@@ -57,7 +57,6 @@ import {getNodeOrInstanceCount, type PlanBomLine} from "../model/base/bill.js";
 import {findMachines} from "../model/cost/bom-costs.js";
 import {paysChargebackRates} from "../model/cost/chargeback-rates.js";
 import {listOmittedCostNames} from "../model/cost/cost.js";
-import {roundUpToOrderableDiskGiB} from "../model/cost/disk-size.js";
 import {formatBomRegion} from "../model/cost/pricing.js";
 import type {BomPlan} from "../model/plan/bom-plan.js";
 import {isProvidedByManagedService} from "../model/plan/hardware.js";
@@ -307,8 +306,7 @@ function requirementsSection(plan: Plan): string {
     formatWhole(line.nodes.plan || (line.instances ?? 0)),
     line.vcpu.plan ? formatNumber(line.vcpu.plan) : "",
     withUnit(line.memoryGiB.plan, "GiB"),
-    withUnit(line.objectTB?.plan, "TB") ||
-      withUnit(countParts(line) * roundUpToOrderableDiskGiB(getRequiredDiskGiB(plan, line.id)), "GiB"),
+    withUnit(line.objectTB?.plan, "TB") || withUnit(countParts(line) * getDiskSizeGiB(plan, line.id), "GiB"),
     line.storageClass ?? "",
     formatWhole(line.iops ?? 0),
     withUnit(line.latencyMs, "ms")

@@ -9,7 +9,7 @@ import type {ColumnDefinitions} from "../common/text/columns.js";
 import type {Currency} from "../common/text/currency.js";
 import {pricesVmManagers} from "../inputs/scenario/vm-managers.js";
 import {buildFirstOrderRows} from "./order-items.js";
-import {listServerWarnings} from "./order-notes.js";
+import {listBuildWarnings} from "./order-notes.js";
 import {type OrderTexts, type PurchaseOrderRow, renderItemText} from "./order-row.js";
 import {approvalColumns} from "./schedule.js";
 import type {SpreadsheetTableDefinition} from "./sheet.js";
@@ -59,7 +59,7 @@ export function buildQuoteRequestRows(forecast: GrowthForecast, texts: OrderText
       return {list: "order", ...renderItemText(texts, "quote/vm-manager", params), quantity, place, orderBy, neededBy};
     })
   );
-  return [...listServerWarnings(plan.ordered, texts), ...items, ...managers];
+  return [...listBuildWarnings(plan.ordered, texts), ...items, ...managers];
 }
 
 const propertyColumns = (

@@ -36,6 +36,7 @@ import {
   listPlansToExport,
   storageSheet
 } from "./storage-network.js";
+import {warnIfInfeasible} from "./tables/table.js";
 import {buildTcoSheetTables, type ForecastCostsWithP90Budget} from "./tco-tables.js";
 
 const columnWidths = (...widths: readonly number[]) => widths.map((width) => ({width}));
@@ -95,7 +96,12 @@ export function buildPlanWorkbook(
       columns: columnWidths(20, 40, 60, 12)
     }
   ];
-  return writeExcelFile([...tables, ...summaries], {features: [excelFormulaResultCachePlugin]}).toBlob();
+  // The workbook opens on its first sheet.
+  const warning = warnIfInfeasible(bomPlan.ordered);
+  const warnings = warning
+    ? [{sheet: "Warning", data: [[{value: warning, wrap: true}]], columns: columnWidths(100)}]
+    : [];
+  return writeExcelFile([...warnings, ...tables, ...summaries], {features: [excelFormulaResultCachePlugin]}).toBlob();
 }
 
 function buildBomRows(purchases: readonly Purchase[], forecast: GrowthForecast, currency: Currency): Row[] {

@@ -5,6 +5,7 @@ import {GB_PER_GIB} from "../../lib/common/engine/formula-compiler.js";
 import {formatCount, formatNumber} from "../../lib/common/text/format.js";
 import type {BomComponentRole} from "../../lib/inputs/catalog/vocabulary.js";
 import {poolRoles} from "../../lib/inputs/scenario/pool-choices.js";
+import {getBomTierContainingRole} from "../../lib/inputs/tiers/registry.js";
 import {getNodeOrInstanceCount, type PlanBomLine} from "../../lib/model/base/bill.js";
 import {findMachines} from "../../lib/model/cost/bom-costs.js";
 import {findPrometheusNodeRole} from "../../lib/model/nodes/pool-pods.js";
@@ -75,6 +76,14 @@ export function listNodePools(context: ConfigGenerationInputs): NodePool[] {
   );
 }
 
+/** Returns the pools of the fleet controller, which is a cluster of its own. */
+export function listFleetControllerPools(context: ConfigGenerationInputs): NodePool[] {
+  const {bill} = context.plan;
+  return bill
+    .filter(({id, role}) => getBomTierContainingRole(role).id === "fleet" && findMachines(context.plan, id))
+    .map((line) => buildNodePool(line, false, context));
+}
+
 /** Returns the numbers of the zones that the plan assumes in each region, starting at 1. */
 export const listZoneNumbers = (context: Pick<ConfigGenerationInputs, "catalog">): number[] =>
   range(1, countZones(context) + 1);
@@ -130,7 +139,7 @@ function buildNodePool(line: PlanBomLine, isTainted: boolean, context: ConfigGen
 
 /** Returns how much of each node's storage is for persistent volumes. `Infinity` means all but the smallest root disk. */
 function reserveVolumesGiB(line: PlanBomLine, context: ConfigGenerationInputs): number {
-  if (!isWorkerPool(line)) return 0;
+  if (!isWorkerPool(line) || getBomTierContainingRole(line.role).id === "fleet") return 0;
   if (line.nodes.plan === 0 || line.role === "observability") return Infinity;
   // NKP's applications claim volumes on any worker.
   if (findPlatformInstaller(context)) return Infinity;
@@ -212,7 +221,7 @@ export function buildPoolMachineTemplateFields(
   const isPriced = doesPriceBookMatchProvider(context);
   // The price book names a flexible shape with its cores and memory, as in VM.Standard.E5.Flex.2.16.
   const [, flexibleShape, cores] = (isPriced && /^(.*\.Flex)\.(\d+)\./.exec(pool.instanceType ?? "")) || [];
-  const etcdDisk = isWorkerPool(pool) ? undefined : pool.dataDisk;
+  const etcdDisk = isWorkerPool(pool) && pool.role !== "fleet-control-plane" ? undefined : pool.dataDisk;
 
   const [fields] = renderObjectsIfTemplateExists(context.tables, `machine/${context.plan.scenario.provider}`, {
     instanceType,

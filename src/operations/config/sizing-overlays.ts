@@ -22,6 +22,7 @@ import {
   buildPoolMachineTemplateFields,
   doesPriceBookMatchProvider,
   formatNodePoolTable,
+  listFleetControllerPools,
   listNodePools
 } from "./node-pools.js";
 import {generateArgoCdHelmValues} from "./platform/argo-cd.js";
@@ -65,7 +66,7 @@ function generateReadme(files: readonly ConfigFile[], context: ConfigAndAlertGen
 }
 
 function generateNodePoolValues(context: ConfigAndAlertGenerationInputs): ConfigFile {
-  const pools = listNodePools(context).map((pool) => {
+  const pools = [...listNodePools(context), ...listFleetControllerPools(context)].map((pool) => {
     const {id, count, ...size} = pool;
     const machineSpec = buildPoolMachineTemplateFields(
       pool,

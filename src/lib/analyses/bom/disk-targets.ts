@@ -9,7 +9,6 @@ import type {ScalingGuideTierId} from "../../inputs/catalog/vocabulary.js";
 import type {PlanBomLine} from "../../model/base/bill.js";
 import {getHostRegion} from "../../model/base/host-region.js";
 import {findMachines} from "../../model/cost/bom-costs.js";
-import {roundUpToOrderableDiskGiB} from "../../model/cost/disk-size.js";
 import {resolvePlatformId} from "../../model/demand/platform.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {type BomTierId, buildBom} from "./bom.js";
@@ -33,7 +32,7 @@ export function listDiskRequirements(plan: Plan): DiskRequirement[] {
     const line = plan.bill.find(({id}) => id === bomLine.id);
     if (!line) return [];
 
-    const sizeGiB = roundUpToOrderableDiskGiB(getRequiredDiskGiB(plan, line.id));
+    const sizeGiB = getDiskSizeGiB(plan, line.id);
     if (!sizeGiB || !line.storageGB.high) return [];
     return [
       {
@@ -66,10 +65,10 @@ export function listDiskRequirements(plan: Plan): DiskRequirement[] {
 }
 
 /**
- * Returns the unrounded size in GiB of one VM's data disk, or of its boot disk if it has no data disk. Returns 0 if the
+ * Returns the size in GiB of one VM's data disk, or of its boot disk if it has no data disk. Returns 0 if the
  * BOM line has neither.
  */
-export function getRequiredDiskGiB(plan: Plan, lineId: string): number {
+export function getDiskSizeGiB(plan: Plan, lineId: string): number {
   const vm = findMachines(plan, lineId);
   return vm?.disk?.sizeGiB.plan ?? vm?.systemDisk?.sizeGiB ?? 0;
 }

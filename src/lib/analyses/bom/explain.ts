@@ -6,12 +6,12 @@ import {getPriceTablePath} from "../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {filterBomLinesByQuery} from "../../model/base/bill.js";
 import type {Explanation} from "../../model/base/explanation.js";
-import {DISK_SIZE_INCREMENT_GIB, roundUpToOrderableDiskGiB} from "../../model/cost/disk-size.js";
+import {DISK_SIZE_INCREMENT_GIB} from "../../model/cost/disk-size.js";
 import {getRegionCatalog} from "../../model/cost/pricing.js";
 import type {BomPlan} from "../../model/plan/bom-plan.js";
 import {explain} from "../explain/explain.js";
 import {buildBom} from "./bom.js";
-import {findScalingGuideDiskTargets, getRequiredDiskGiB} from "./disk-targets.js";
+import {findScalingGuideDiskTargets, getDiskSizeGiB} from "./disk-targets.js";
 import {sumBomLines} from "./groups.js";
 import {findCloudDiskPerformance} from "./volume-limits.js";
 
@@ -44,15 +44,15 @@ function explainDiskSpace(bomPlan: BomPlan, catalog: Catalog, condition: string)
 }
 
 function explainDiskSize(bomPlan: BomPlan, catalog: Catalog, lineId: string): Explanation {
-  const requiredGiB = getRequiredDiskGiB(bomPlan.ordered, lineId);
-  const sizeGiB = roundUpToOrderableDiskGiB(requiredGiB);
+  const sizeGiB = getDiskSizeGiB(bomPlan.ordered, lineId);
+  const required = explain(bomPlan, catalog, `bill.${lineId}.storageGB.plan`);
   return {
     label: "Disk size to order",
     value: sizeGiB,
     unit: "GiB",
     formula: `required size, rounded up to a multiple of ${DISK_SIZE_INCREMENT_GIB} GiB or a power of two`,
-    substituted: `${formatNumber(requiredGiB)} GiB, ordered as ${formatNumber(sizeGiB)} GiB`,
-    terms: [explain(bomPlan, catalog, `bill.${lineId}.storageGB.plan`)]
+    substituted: `${formatNumber(required.value)} GB per node, ordered as ${formatNumber(sizeGiB)} GiB`,
+    terms: [required]
   };
 }
 

@@ -2,7 +2,7 @@
 
 import {groups, sort} from "d3-array";
 import {maxFormula, minFormula, sumValues} from "../../common/engine/common-formulas.js";
-import {type Formula, formula} from "../../common/engine/formula.js";
+import type {Formula} from "../../common/engine/formula.js";
 import {evaluateAsNumbers, figure, type ModelValue, toLowPlanHigh} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getBomComponentRoleDefinition} from "../../inputs/tiers/registry.js";
@@ -10,7 +10,6 @@ import type {PlanBomLine, TraceableBomLine} from "../../model/base/bill.js";
 import {getHostRegion} from "../../model/base/host-region.js";
 import {findMachines} from "../../model/cost/bom-costs.js";
 import {claimsVolumes} from "../../model/cost/claimed-volumes.js";
-import {formatOrderableDiskExpression} from "../../model/cost/disk-size.js";
 import {isServerDisk} from "../../model/cost/instances.js";
 import {createPricingContext, getRegionPricing, type PricingContext} from "../../model/cost/pricing.js";
 import {estimateBucketRequests} from "../../model/cost/services.js";
@@ -129,8 +128,6 @@ interface Disks {
 const getClassKey = ({storageClass, volumeType}: Disks): string =>
   volumeType ? `${storageClass}-${volumeType}` : storageClass;
 
-const orderableSizeFormula = formula(formatOrderableDiskExpression("{required GiB}"));
-
 const withoutTargets = {storageClass: "general", loads: [], iops: null, latencyMs: null} as const;
 
 function listDisks(line: TraceableBomLine, plan: TraceablePlan, pricing: PricingContext): Disks[] {
@@ -138,8 +135,7 @@ function listDisks(line: TraceableBomLine, plan: TraceablePlan, pricing: Pricing
   if (!machines) return [];
   const {disk, systemDisk} = machines;
   const count = machines.count.plan;
-  const describe = (item: string, name: string, requiredGiB: ModelValue) => {
-    const sizeGiB = figure("Disk size to order", "GiB", orderableSizeFormula, requiredGiB);
+  const describe = (item: string, name: string, sizeGiB: ModelValue) => {
     const totalGiB = figure(`${line.id}: ${name}`, "GiB")`{disks}${count} × {size}${sizeGiB}`;
     return {lineId: line.id, volumeType: pricing.book.id === "onprem" ? "" : item, count, sizeGiB, totalGiB};
   };

@@ -20,6 +20,7 @@ import {getNodeOrInstanceCount} from "../../model/base/bill.js";
 import type {CpuAndMemory} from "../../model/base/resources.js";
 import {mapCpuAndMemory} from "../../model/base/resources.js";
 import {findLineCost, findMachines} from "../../model/cost/bom-costs.js";
+import {roundUpToOrderableDiskGiB} from "../../model/cost/disk-size.js";
 import type {PodUsage} from "../../model/fleet/pool-loads.js";
 import {clusterPoolRoles} from "../../model/nodes/cluster-choices.js";
 import type {Capacity, PoolCapacity} from "../../model/plan/capacity.js";
@@ -105,7 +106,7 @@ export const listPoolRows = memoize((planned: Plan, catalog: Catalog): PoolRow[]
       lineIds,
       isInGlobalTier: !clusterPoolRoles.includes(role),
       hardware: describeHardware(required, planned),
-      diskGiB: Math.ceil(required.storageGB.plan / GB_PER_GIB),
+      diskGiB: roundUpToOrderableDiskGiB(Math.ceil(required.storageGB.plan / GB_PER_GIB - 1e-9)),
       chosen: {count: Boolean(choice?.count), size: Boolean(choice?.size), disk: Boolean(choice?.diskGB)},
       usage,
       pods,

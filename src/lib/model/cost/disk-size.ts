@@ -1,7 +1,5 @@
 // Rounds disks up to the sizes that people order. A cloud bills that size.
 
-import {sum} from "d3-array";
-
 export const DISK_SIZE_INCREMENT_GIB = 10;
 
 /** Rounds a disk size up to the next multiple of 10 GiB or power of two, which some clouds sell as a fixed size. */
@@ -23,7 +21,7 @@ interface VmDisks {
 
 /** Returns the disk space to order for one VM in GiB: its data disk plus its boot disk. */
 export function computeDiskPerVmGiB({disk, systemDisk}: VmDisks): number {
-  return sum([disk?.sizeGiB.plan ?? 0, systemDisk?.sizeGiB ?? 0], roundUpToOrderableDiskGiB);
+  return (disk?.sizeGiB.plan ?? 0) + (systemDisk?.sizeGiB ?? 0);
 }
 
 /** Rounds a requirement up to one decimal, so that the order covers it. */

@@ -211,15 +211,16 @@ function describeInstances(line: TraceableBomLine, fit: InstanceTypesChosenForBo
 function describeBootDisk(item: string, minGiB: number, {catalog}: RateContext): SystemDisk {
   return {
     item,
-    sizeGiB: figure("Boot disk size", "GiB", diskSizeFormula(1, minGiB, item !== "hosts"), getBootDiskGB(catalog))
+    sizeGiB: figure("Boot disk size", "GiB", diskSizeFormula(1, minGiB), getBootDiskGB(catalog))
   };
 }
 
 const findVolume = (item: string, book: PriceBook) => book.volumes.find(({id}) => id === `${book.id}/${item}`);
 
-const diskSizeFormula = memoize((parts: number, minGiB: number, isBilledBySize?: boolean) => {
+/** Gives the size to order. Every table, sheet and generated file reads this size, and none rounds it again. */
+const diskSizeFormula = memoize((parts: number, minGiB: number) => {
   const gib = formatGbToVolumeGiBExpression(minGiB, formatDivisionExpression("storage in GB", parts));
-  return formula(isBilledBySize ? formatOrderableDiskExpression(gib) : gib);
+  return formula(formatOrderableDiskExpression(gib));
 });
 
 function describeDataDisk(
@@ -244,7 +245,7 @@ function describeDataDisk(
         ? Math.max(disk.sizeGiB, bound === "high" ? chosen.plan.disk.sizeGiB : 0)
         : (computeMinVolumeGiB(targets, volume, parts) ?? 0)
       : 0;
-    return figure("Disk size", "GiB", diskSizeFormula(parts, minSizeGiB, !isFixedSize), storageGB[bound]);
+    return figure("Disk size", "GiB", diskSizeFormula(parts, minSizeGiB), storageGB[bound]);
   });
   const iops = volume
     ? computeVolumeIops(line, volume, sizeGiB.plan, pricing)

@@ -15,7 +15,6 @@ import {
 } from "../base/bill.js";
 import {findLineCost, findMachines} from "../cost/bom-costs.js";
 import {isObjectStorageColocatedWithVms} from "../cost/cost.js";
-import {roundUpToOrderableDiskGiB} from "../cost/disk-size.js";
 import {
   type ProvisionedHardware,
   sumProvisionedHardware,
@@ -152,8 +151,7 @@ function formatMachines(bought: readonly VmsProvisionedForBomLine[]): string {
 }
 
 function formatDisks(bought: readonly VmsProvisionedForBomLine[]): string {
-  const formatDisk = (item: string, gib: number) =>
-    `${formatNumber(roundUpToOrderableDiskGiB(gib))} GiB${item === "hosts" ? "" : ` ${item}`}`;
+  const formatDisk = (item: string, gib: number) => `${formatNumber(gib)} GiB${item === "hosts" ? "" : ` ${item}`}`;
   const disks = bought.flatMap(({disk, systemDisk}) => {
     const iops = disk?.iops ? `, ${formatNumber(disk.iops)} IOPS` : "";
     return [

@@ -16,7 +16,7 @@ import {getPlanOrigin} from "../../model/plan/origin.js";
 import type {Plan} from "../../model/plan/values.js";
 import {formatSizedFleet} from "../../notices/summary.js";
 import {buildBomColumns, buildInstallerColumn} from "../bom.js";
-import {joinNotes, type ReadableTable} from "./table.js";
+import {joinNotes, type ReadableTable, warnIfInfeasible} from "./table.js";
 
 const targets = ["Min. IOPS per disk", "Max. p99 write latency (ms)"];
 
@@ -67,6 +67,7 @@ export function buildBomTable(forecast: CostedPlan, today: string): ReadableTabl
     csvHeadings: ["Runs on", ...Object.keys(optional), "Sized for"],
     rows,
     amounts,
+    warning: warnIfInfeasible(ordered),
     terminal: {groups, name: "Component", details: ["Tier", ...totals, ...targets, "Notes"]}
   };
 }

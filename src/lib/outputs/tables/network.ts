@@ -5,7 +5,7 @@ import type {GrowthForecast} from "../../analyses/growth/forecast.js";
 import {getDisplayCurrency} from "../../common/text/currency.js";
 import {toSheetRecords} from "../sheet.js";
 import {defineNetworkSheet, listDatedNetworkRows, listPlansToExport} from "../storage-network.js";
-import type {ReadableTable} from "./table.js";
+import {type ReadableTable, warnIfInfeasible} from "./table.js";
 
 export function buildNetworkTable(forecast: GrowthForecast): ReadableTable {
   const currency = getDisplayCurrency(forecast.bomPlan.inputs);
@@ -19,6 +19,7 @@ export function buildNetworkTable(forecast: GrowthForecast): ReadableTable {
     csvHeadings: [],
     rows: records.map((row) => ({...row, [monthly]: row[monthly] && Number(row[monthly])})),
     amounts: [monthly],
+    warning: warnIfInfeasible(forecast.plan),
     terminal: {
       groups: ["Period", "Date"],
       name: "Name",

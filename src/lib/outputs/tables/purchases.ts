@@ -46,8 +46,9 @@ interface ListRow
 export function buildPurchaseList(forecast: GrowthForecast, texts: OrderTexts, neededBy?: string): ReadableTable {
   const {scenario} = forecast.plan;
   const currency = getDisplayCurrency(scenario);
-  // Without its VMs, an order on existing hosts lists the capacity to reserve for them.
-  const isListed = ({kind}: OrderItem) => kind !== "vm" || ordersVmsBySize(scenario);
+  // Without its VMs, an order on existing hosts lists the capacity to reserve for them. A chargeback is paid per VM.
+  const listsVms = ordersVmsBySize(scenario) || Boolean(forecast.money?.hasChargeback);
+  const isListed = ({kind}: OrderItem) => kind !== "vm" || listsVms;
   const rows = buildFirstOrderRows(forecast, texts, neededBy, isListed).filter(isOrdered);
   const approved = rows.flatMap((row) => (row.approval ? {...row, upfront: row.approvedUpfront ?? 0} : []));
   const current = [...rows.filter(({approval}) => !approval), ...listUnpricedPools(forecast.plan)];

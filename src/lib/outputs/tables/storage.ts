@@ -3,6 +3,7 @@
 
 import {max, sort, sum} from "d3-array";
 import {buildBom} from "../../analyses/bom/bom.js";
+import {traceVolumePeaks} from "../../analyses/bom/disk-load.js";
 import {
   describeFinalTargets,
   describeGoverningEtcdTarget,
@@ -20,6 +21,7 @@ import {formatScheduleRegion} from "../../analyses/growth/orders/item.js";
 import {listPendingItems} from "../../analyses/growth/orders/pending.js";
 import {getOrder} from "../../analyses/growth/orders/schedule.js";
 import {listFinalDiskTargets} from "../../analyses/queries/disks.js";
+import {evaluateAsNumbers, toNumberFromOneSample} from "../../common/engine/value.js";
 import {type CsvCell, formatNumber} from "../../common/text/format.js";
 import type {PlanBomLine} from "../../model/base/bill.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
@@ -27,7 +29,7 @@ import {roundUpQuantity} from "../../model/cost/disk-size.js";
 import {getRegionCatalog} from "../../model/cost/pricing.js";
 import type {Plan} from "../../model/plan/values.js";
 import {formatSizedFleet} from "../../notices/summary.js";
-import type {ReadableTable} from "./table.js";
+import {type ReadableTable, warnIfInfeasible} from "./table.js";
 
 /** The fio command that tests an etcd disk, and the results that pass. */
 export interface DiskTestText {
@@ -47,6 +49,7 @@ export function buildStorageTable(forecast: GrowthForecast, check: EtcdDiskCheck
   const parts = sortLikeBom(listVolumeRows(plan, catalog), plan).map((volume) => {
     const {region, name, line, disks, diskGiB, objectTB} = volume;
     const sizeGiB = disks && diskGiB && diskGiB / disks;
+    const [peak] = line ? evaluateAsNumbers(() => traceVolumePeaks(plan, catalog, [line])) : [];
     const cloud = line && findCloudDiskPerformance(plan, catalog, line.id);
     return {
       capacity: {
@@ -60,6 +63,7 @@ export function buildStorageTable(forecast: GrowthForecast, check: EtcdDiskCheck
         "Needed by": findDeliveryDate(region, forecast)
       },
       performance: {
+        "Expected peak write IOPS per volume": peak && Math.round(toNumberFromOneSample(peak.writeIops)),
         "Min. write IOPS per volume": volume.minIopsPerDisk,
         "Min. etcd sequential IOPS": line && getEtcdDiskTargets([line], plan).sequentialIops,
         "Min. write MB/s per volume": line?.[selectThroughputField(line)],
@@ -90,6 +94,7 @@ export function buildStorageTable(forecast: GrowthForecast, check: EtcdDiskCheck
     csvHeadings: [...listUsed(parts[0]?.load), ...listUsed(parts.find(({etcd}) => etcd)?.etcd), "Sized for"],
     rows,
     amounts: [],
+    warning: warnIfInfeasible(plan),
     terminal: {groups: ["Region"], name: "Tier", details: Object.keys(parts[0]?.performance ?? {})}
   };
 }

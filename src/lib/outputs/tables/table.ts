@@ -1,6 +1,8 @@
 // Defines a table for people to read. The site exports it as CSV, and `headroom bom` also prints it as text.
 
 import {type CsvCell, formatCsv} from "../../common/text/format.js";
+import type {Plan} from "../../model/plan/values.js";
+import {listInfeasibilityReasons} from "../../notices/plan-notices.js";
 
 export interface ReadableTable {
   readonly title: string;
@@ -11,6 +13,8 @@ export interface ReadableTable {
   readonly rows: readonly Readonly<Record<string, CsvCell>>[];
   /** The columns that hold money. */
   readonly amounts: readonly string[];
+  /** Why the plan cannot be built, unless the rows say so. The CSV file repeats it in every row. */
+  readonly warning?: string;
   readonly terminal: TerminalLayout;
 }
 
@@ -24,8 +28,17 @@ interface TerminalLayout {
   readonly details: readonly string[];
 }
 
-export const formatTableCsv = ({headings, csvHeadings, rows}: ReadableTable): string =>
-  formatCsv([...headings, ...csvHeadings], rows);
+export const formatTableCsv = ({headings, csvHeadings, rows, warning}: ReadableTable): string =>
+  formatCsv(
+    [...headings, ...csvHeadings, ...(warning ? ["Warning"] : [])],
+    rows.map((row) => ({...row, Warning: warning}))
+  );
+
+/** Says why a plan cannot be built, or returns "". */
+export function warnIfInfeasible(plan: Plan): string {
+  const reasons = listInfeasibilityReasons(plan);
+  return reasons.length ? `This plan cannot be built. ${reasons.join(" ")}` : "";
+}
 
 /** Joins notes into one cell, leaving out those that do not apply. */
 export const joinNotes = (...notes: readonly (string | false | undefined)[]): string =>

@@ -17,7 +17,7 @@ export function formatTableMarkdown(table: ReadableTable): string {
     headings.map((heading) => (rows.some((row) => typeof row[heading] === "number") ? "--:" : "---")),
     ...rows.map((row) => headings.map((heading) => escapeMarkdown(formatCell(row, heading, table))))
   ];
-  return `${lines.map(formatMarkdownRow).join("\n")}\n`;
+  return `${joinParagraphs(escapeMarkdown(table.warning ?? ""), lines.map(formatMarkdownRow).join("\n"))}\n`;
 }
 
 /** Formats a table in parts that fit the terminal. In a narrow one, the costs and the notes have their own parts. */

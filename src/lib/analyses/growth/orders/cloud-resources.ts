@@ -6,7 +6,6 @@ import {formatNumber, upperFirst} from "../../../common/text/format.js";
 import {getHostRegion} from "../../../model/base/host-region.js";
 import {findPriceRegionMapping, getCloudRegionToDeployIn} from "../../../model/base/price-regions.js";
 import type {CostLineItem} from "../../../model/cost/cost.js";
-import {roundUpToOrderableDiskGiB} from "../../../model/cost/disk-size.js";
 import {getCostItemLabel} from "../../../model/cost/pricing.js";
 import type {VmsProvisionedForBomLine} from "../../../model/cost/purchase-summary.js";
 import {isOwnedPool} from "../../../model/design/design.js";
@@ -85,7 +84,7 @@ function listVolumeUsages(pool: VmsProvisionedForBomLine, lines: readonly CostLi
         ...locateInCloud(pool.region, plan),
         unit: "GiB"
       },
-      quantity: pool.count.plan * roundUpToOrderableDiskGiB(sizeGiB),
+      quantity: pool.count.plan * sizeGiB,
       monthly: sumMonthly(
         lines.filter(({kind, id}) => kind === "block" && id.startsWith(`${lineId}/system`) === isBootDisk)
       )
