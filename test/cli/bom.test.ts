@@ -46,7 +46,7 @@ describe.each([
     expect(costs).toEqual([summary.upfrontUsd, summary.monthlyUsd, summary.amortizedMonthlyUsd].map(convert).map(near));
   });
 
-  test("bom --format table shows the same totals as plan --format csv", () => {
+  test("plan --format table shows the same totals as bom --format csv", () => {
     const hardware = ["Quantity", "Total vCPU", "Total RAM (GiB)", "Total disk (GiB)"].map(total);
     const today = readRowNumbers(reports.plan, "Required today");
     // The first order differs only in its upfront cost.

@@ -47,8 +47,8 @@ describe("flag value parsing", () => {
       input: {regions: regions("us-east-1", "eu-west-1")}
     });
     expect(input("--regions", "a;b")).toMatchObject({input: {regions: regions("a", "b")}});
-    expect(input("--format", "CSV", "--fail-on", "Hard,cost>50,000")).toMatchObject({
-      format: "csv",
+    expect(input("--format", "JSON", "--fail-on", "Hard,cost>50,000")).toMatchObject({
+      format: "json",
       failOn: {limit: "hard", usdPerMonth: 50_000}
     });
     expect(() => input("--fail-on", "cost>1,500")).toThrow(
