@@ -234,12 +234,15 @@ describe("a reimport", () => {
     expect(second.input.fleetColumns).toBe("Nodes=machinesInRow");
   });
 
-  test("by --classes keeps a saved plan's regions, although the list has sites", async () => {
+  test("by --classes takes the list's regions, unless --regions names the plan's", async () => {
     const files = {
       "a.csv": lines("Cluster,Site,Nodes|a,x,5|b,x,5|c,y,5"),
       "plan.json": '{"provider": "vsphere", "regions": ["us", "eu"]}'
     };
-    expect((await planAgain("plan --scenario plan.json --classes a.csv", files)).input.regions).toEqual(["us", "eu"]);
+    expect((await planAgain("plan --scenario plan.json --classes a.csv", files)).input.regions).toEqual(["x", "y"]);
+    expect((await planAgain("plan --scenario plan.json --classes a.csv --regions us,eu", files)).input.regions).toEqual(
+      ["us", "eu"]
+    );
   });
 
   test("of an exported table without regional rows has the same rows and shares", async () => {

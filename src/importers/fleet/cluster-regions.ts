@@ -19,7 +19,7 @@ import {nameHardwareRegion} from "../../lib/inputs/scenario/unnamed-region.js";
 import type {InventoryImportOptions, ParsedInventoryTable} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "../table/messages.js";
 import type {ImportedClusterProfile} from "./cluster-rows.js";
-import {hasSavedFleet, selectsProvider} from "./place-columns.js";
+import {selectsProvider} from "./place-columns.js";
 import {recognizeProvider} from "./provider-names.js";
 import {toRegionName} from "./region-spellings.js";
 
@@ -47,7 +47,7 @@ export function locateRows(
   tables: InventoryImportLookupTables,
   options: InventoryImportOptions
 ): FleetLocation {
-  const {scenario = {}, keepsRegions, resizesPlan} = options;
+  const {scenario = {}, keepsRegions} = options;
   const placements = clusters.map(readPlacement).filter(({region}) => region);
   const isAllManaged = clusters.every((cluster) => cluster.row.isManaged && readPlacement(cluster).provider);
   if (!placements.length && isAllManaged && selectsProvider(options)) {
@@ -58,20 +58,17 @@ export function locateRows(
   }
 
   const derived = deriveRegions(placements);
-  const isChosen = table.layout.columns.some(({field, isExplicit}) => field === "region" && isExplicit && !table.tool);
-  // Without a provider, a list's regions may be other names for the saved plan's, whose hardware is recorded by name.
-  const isStated = isChosen || table.has("growth") || table.has("provider") || scenario.provider !== undefined;
-  const applies = isStated || !resizesPlan || !hasSavedFleet(scenario);
+
   // An exported fleet table starts with its home, and omits the regions that have no rows of their own.
   const isExported = table.has("growth") && table.has("largestWorkers");
   const keeps = {
     keepsOthers: placements.length < clusters.length || isExported,
     keepsOrder: isExported || scenario.placement === "balanced"
   };
-  const settings = derived && applies && !keepsRegions ? adoptRegions(derived.settings, scenario, keeps) : undefined;
+  const settings = derived && !keepsRegions ? adoptRegions(derived.settings, scenario, keeps) : undefined;
 
   const params = {regions: settings?.regions?.map(({name}) => name)};
-  const id = settings ? "regions" : keepsRegions ? "kept-regions" : "no-regions";
+  const id = settings ? "regions" : "kept-regions";
   const note = formatInventoryImportMessage(tables, `clusters/${id}`, params);
   const names = listQuotedRowNames(
     clusters.flatMap((cluster) => (readPlacement(cluster).region ? [] : cluster.profile))
@@ -85,7 +82,7 @@ export function locateRows(
       ...(settings && names.length ? [formatInventoryImportMessage(tables, "clusters/spread", {names})] : []),
       ...(table.has("provider") ? describeProviders(clusters, settings, scenario, tables) : [])
     ],
-    ...(!settings && placements.length > 0 && (derived || keepsRegions) && {unapplied: note})
+    ...(keepsRegions && placements.length > 0 && {unapplied: note})
   };
 }
 

@@ -75,8 +75,7 @@ export function convertRowsToClusterProfiles(table: FleetTable, scenario: Scenar
     !has("controlPlaneReplicas") &&
     !table.source.isFromObjects &&
     !scenario.controlPlaneMachines;
-  const mayBeCloudPools =
-    hasPools && !table.hasKnownHeadings && !rows.some((row) => isControlPlaneRow(row, "nodePool"));
+  const mayBeCloudPools = hasPools && !rows.some((row) => isControlPlaneRow(row, "nodePool"));
   const isManaged = ({cells}: ParsedInventoryRow) =>
     cells.some((cell) => isServiceCell(cell) || (mayBeCloudPools && INSTANCE_TYPE.test(cell)));
   const getControlPlane = (row: ParsedInventoryRow) => {

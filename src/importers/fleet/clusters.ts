@@ -160,10 +160,10 @@ function convertParts(
   omissions.push(...(file.omissions ?? []));
 
   const nonEmpty = interpreted.filter(({profile}) => !isEmpty(profile));
-  const duplicates = parts.flatMap(({list: {set, kind, hasKnownHeadings}, clusters}) => {
+  const duplicates = parts.flatMap(({list: {set, kind}, clusters}) => {
     const name = set.find("name");
     return groups(
-      name && (hasKnownHeadings || name.subject === "cluster") ? clusters.filter(({profile}) => !isEmpty(profile)) : [],
+      name ? clusters.filter(({profile}) => !isEmpty(profile)) : [],
       ({profile, row}) => `${profile.name}:${kind === "cluster" ? "" : `${row.cell("region")}:${row.sheet}`}`
     ).flatMap(([, same]) => same[1]?.profile ?? []);
   });

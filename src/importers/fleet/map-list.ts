@@ -20,7 +20,6 @@ import {listUnexplainedCounts} from "./doubts.js";
 import {NAME_HEADINGS, namesNodePool} from "./headings.js";
 import {assignPlaces} from "./place-columns.js";
 import {type Ambiguity, mapHeadings} from "./questions.js";
-import {isReleasedSize} from "./released-names.js";
 import {assignClusterParts, assignRowName, getRowKind, type RowKind} from "./row-kinds.js";
 import {flattenSheet, lacksHeader} from "./sheet-layout.js";
 import {assignTexts} from "./text-columns.js";
@@ -38,8 +37,6 @@ export interface MappedList extends RawTableWithColumnMapping {
   readonly isToolOutput: boolean;
   /** Whether its columns are those of a list of hosts or milestones. */
   readonly isOtherList: boolean;
-  /** Whether release 0.10.0 read it as a list. */
-  readonly hasKnownHeadings: boolean;
 }
 
 const MAX_LISTED_HEADINGS = 40;
@@ -122,8 +119,7 @@ export function mapFleetTable(
     if (!isToolOutput && !set.find("node")) ambiguities.push(askStatus(set, choices, tables));
   }
 
-  const hasKnownHeadings = isFromObjects || isReleasedList(set);
-  const isOtherList = !hasKnownHeadings && !Object.keys(choices.columns).length && findOtherKind(source, set, tables);
+  const isOtherList = !isFromObjects && !Object.keys(choices.columns).length && findOtherKind(source, set, tables);
   const countsClusters = Boolean(tool?.countsClusters && set.find("name")) && !options.resizesPlan;
   const hasRequiredFields = isToolOutput
     ? Boolean(set.find("machines", "workers") && set.find("name", "nodePool", "group")) || countsClusters
@@ -137,8 +133,7 @@ export function mapFleetTable(
     guesses,
     ambiguities: ambiguities.flatMap((ambiguity) => ambiguity ?? []),
     isToolOutput,
-    isOtherList: Boolean(isOtherList),
-    hasKnownHeadings
+    isOtherList: Boolean(isOtherList)
   };
 }
 
@@ -153,17 +148,6 @@ function describeColumns(source: RawImportedTable, {columns}: HeaderRowFieldMapp
     .map((column) => ({...column, field: column === name ? "name" : "machines", isExplicit: false}));
   const {dataRows} = findDataRows(source, provisional, "classes");
   return dataRows.length === source.rows.length ? all : columns.map((column) => describeColumn(column, dataRows));
-}
-
-/** Returns whether a list has a name and a size under the headings that release 0.10.0 knew, or by the user's choice. */
-function isReleasedList(set: ColumnSet): boolean {
-  const hasName = set.all.some((column) => NAME_HEADINGS.includes(column.words) || namesNodePool(column));
-  return (
-    (hasName || set.list("name", "nodePool", "group").some((column) => set.isFixed(column))) &&
-    set
-      .list("machines", "workers")
-      .some((column) => set.isFixed(column) || (!column.per && isReleasedSize(column.words)))
-  );
 }
 
 /** Returns whether the columns say how many clusters there are, and leave no doubt about where their sizes are. */

@@ -32,8 +32,8 @@ const holdsStates = (column: Column, {geography}: InventoryImportOptions): boole
   !column.filled.every(isStatusCell) &&
   holdsMostly(column, (name) => geography && findState(name, geography));
 
-/** Returns whether a plan was saved with a fleet, whose regions a released command must not replace. */
-export const hasSavedFleet = ({regions, classes, approved}: ScenarioInput): boolean =>
+/** Returns whether a plan was saved with a fleet. */
+const hasSavedFleet = ({regions, classes, approved}: ScenarioInput): boolean =>
   Boolean(regions ?? classes?.length ?? approved);
 
 /** Returns whether a managed service may set the provider. On the command line, a flag or a saved plan comes first. */
@@ -67,14 +67,13 @@ export function assignPlaces(set: ColumnSet, options: InventoryImportOptions): C
 }
 
 function chooseRegion(set: ColumnSet, options: InventoryImportOptions): Column[] {
-  const {scenario = {}, resizesPlan, keepsRegions} = options;
+  const {scenario = {}} = options;
   const isPlain = (column: Column) => REGION_HEADINGS.includes(column.words) && !column.per;
   const plain = set.listSpare().filter(isPlain);
   const planned = findHolding(set, scenario.regions);
   if (planned && (!plain.length || plain.includes(planned))) return [planned];
 
-  const keepsPlan = resizesPlan && !keepsRegions && hasSavedFleet(scenario);
-  const candidates = [...new Set([...plain, ...(keepsPlan ? [] : listRegionCandidates(set, options))])];
+  const candidates = [...new Set([...plain, ...listRegionCandidates(set, options)])];
   const known = candidates.filter((column) => holdsPlaces(column, options) || holdsStates(column, options));
   const isHeaded = (column: Column) => column.subject !== "state" && PLACE_SUBJECTS.includes(column.subject);
 

@@ -33,7 +33,6 @@ import {crossesBorder, fillDown, isMerged} from "./sheet-layout.js";
 export interface FleetTable extends ParsedInventoryTable {
   /** The rows that name a site, but count no clusters. */
   readonly emptySites: readonly ParsedInventoryRow[];
-  readonly hasKnownHeadings?: boolean;
   readonly warnings: readonly string[];
   /** The headings of the counts in which a cell such as "n/a" was read as 0. */
   readonly zeroed?: readonly string[];
@@ -70,8 +69,7 @@ export function readFleetTable(
     merged.map(({index}) => index)
   ).map((row) => fillCounts(row, list));
   const listed = readInventoryRows(list, "classes", tables, {dataRows: filled, notes: totalNotes});
-  const isToolOutput = list.isToolOutput && list.hasKnownHeadings;
-  const kept = isToolOutput
+  const kept = list.isToolOutput
     ? {rows: listed.rows, notes: []}
     : filterFleetRows(listed.rows, set, list.choices.cells, tables, options.today);
   const table = {...listed, rows: kept.rows, notes: [...listed.notes, ...kept.notes]};
@@ -108,14 +106,13 @@ export function readFleetTable(
     emptySites: all.filter(isEmptySite),
     scopes,
     zeroed: zeros.map(({heading}) => heading),
-    hasKnownHeadings: list.hasKnownHeadings,
     notes: [
       ...table.notes,
       ...(kind === "node" ? [describe("nodes", {heading: set.find("name")?.heading})] : []),
       ...(merged.length ? [describe("merged-cells", {headings: quoteHeadings(merged)})] : []),
       ...zeros.map(({note}) => note),
-      ...(isToolOutput ? [] : describeUnusedCounts(set, tables)),
-      ...(isToolOutput || regionHeadings.size ? [] : describeOtherRegions(set, tables, options))
+      ...(list.isToolOutput ? [] : describeUnusedCounts(set, tables)),
+      ...(list.isToolOutput || regionHeadings.size ? [] : describeOtherRegions(set, tables, options))
     ],
     warnings: [
       ...list.guesses,

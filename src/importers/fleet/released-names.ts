@@ -79,10 +79,3 @@ function roundMeans(key: "workers" | "machineDeployments", groups: readonly Grou
     return [{...group, clusters: group.clusters - up, [key]: down}, larger].filter(({clusters}) => clusters > 0);
   });
 }
-
-const RELEASED_SIZE =
-  /^(?:workers?|worker(?:nodes|machines|count|nodecount|replicas)|numberof(?:workers|nodes)|computenodes|agentcount|nodepoolscount|wdesired|machines|(?:total|num)?nodes|nodecount)$/;
-
-/** Returns whether release 0.10.0 read a heading as a size, which it then took to be per cluster. */
-export const isReleasedSize = (words: string): boolean =>
-  RELEASED_SIZE.test(words.replaceAll(" ", "").replace("#", ""));

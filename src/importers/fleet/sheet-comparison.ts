@@ -40,7 +40,7 @@ export const isGrouped = (series: Series): boolean =>
   series.some(({list}) => list.set.find("clusters") || !list.set.find("name"));
 
 export const listsClusters = (series: Series): boolean =>
-  series.some(({list}) => list.set.find("clusters") || namesClusters(list.set) || list.hasKnownHeadings);
+  series.some(({list}) => list.set.find("clusters") || namesClusters(list.set));
 
 /** Sizes matter most. Of two lists with sizes, that of single clusters is the likelier source of the other. */
 export function rateDetail(series: Series): number {

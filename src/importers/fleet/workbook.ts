@@ -192,9 +192,8 @@ function findCandidates(
 
   // In an inventory of hosts, the other sheets are about the hosts and their clusters too.
   const hasHosts = read.some(({list}) => list.isOtherList);
-  const isAboutHosts = ({set, hasKnownHeadings}: MappedList) =>
+  const isAboutHosts = ({set}: MappedList) =>
     hasHosts &&
-    !hasKnownHeadings &&
     !set.find("nodeRole") &&
     !(set.find("machines", "workers") && (set.find("clusters") || namesClusters(set)));
   const lists = read.filter(

@@ -67,7 +67,7 @@ export interface InventoryImportOptions extends ImportChoices {
   readonly edits?: Readonly<Record<string, RowEdit>>;
   /** Looks up the places in a cluster list. Without it, only headings identify regions, and none is located. */
   readonly geography?: Geography | undefined;
-  /** Whether a list only resizes a saved plan, whose regions and growth stay. --classes does, as CI jobs need. */
+  /** Whether a list only resizes a saved plan, whose growth stays. --classes does, as CI jobs need. */
   readonly resizesPlan?: boolean;
   /** Whether the scenario's regions have shares that the user wrote, which replace a cluster list's own split. */
   readonly keepsShares?: boolean;
