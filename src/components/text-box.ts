@@ -40,6 +40,7 @@ export function createValidatedTextBox(
   const message = createErrorMessageElement();
   let timer: NodeJS.Timeout | undefined;
   let isTyping = false;
+  let hasPreview = false;
   let current = "";
   /** The values that applied while typing. A result that arrives late for one must not replace refused text. */
   const previewed = new Set<string>();
@@ -54,22 +55,27 @@ export function createValidatedTextBox(
     const text = control.value.trim();
     const checked = parse(text);
     const isUnfinished = !text || /[.,:]$/.test(text);
-    if (!isUnfinished && "value" in checked && !apply(checked.value)) showError("");
+    if (isUnfinished || !("value" in checked) || (text === current && !hasPreview) || apply(checked.value)) return;
+    hasPreview = true;
+    showError("");
   }
 
   function applyFinal(): void {
     // A box can show an automatic value, which typing it again must not fix in place.
-    const isUnchanged = control.value.trim() === current;
-    applyText();
-    endPreview?.(control.ariaInvalid !== "true" && !isUnchanged);
+    const isUnchanged = isTyping && !hasPreview && control.value.trim() === current;
+    clearTimeout(timer);
+    isTyping = false;
+    hasPreview = false;
+    showError("");
+    if (!isUnchanged) applyText();
+
+    const isAccepted = control.ariaInvalid !== "true";
+    if (isAccepted) current = control.value.trim();
+    endPreview?.(isAccepted);
     endPreview = undefined;
   }
 
   function applyText(): void {
-    clearTimeout(timer);
-    isTyping = false;
-    showError("");
-
     const checked = control.value.trim() ? parse(control.value) : {value: undefined};
     if ("value" in checked) {
       const error = apply(checked.value);

@@ -48,7 +48,8 @@ test.each([
   const totals = ["Quantity", "Total vCPU", "Total RAM (GiB)", "Total disk (GiB)", ...costs].map((heading) =>
     Math.round(Number(rows.at(-1)?.[headings.indexOf(heading)]))
   );
-  expect(totals.filter(Boolean)).toEqual(await totalsOnScreen(page));
+  // The screen omits a total of zero, and an amortized cost that equals the monthly one.
+  expect([...new Set(totals.filter(Boolean))]).toEqual(await totalsOnScreen(page));
   for (const [name, sheet] of Object.entries(stored ?? {}))
     expect(toCents(calculated?.[name]), name).toEqual(toCents(sheet));
 });
