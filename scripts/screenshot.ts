@@ -11,7 +11,7 @@ const TODAY = new Date(2026, 11, 31, 12);
 
 // These queries follow the user guide: the fleet of step 1, the requirement of step 5, and the layout chosen there.
 const rows = "Production:50:3:27:1@Frankfurt,Test:30:1:9:1@Frankfurt,Production:40:3:27:1@Dublin,Test:20:1:4:1@Dublin";
-const fleet = `classes=${rows}&provider=vsphere&regions=Frankfurt,Dublin&hosts=new&sizedFor=first-order&v=19`;
+const fleet = `classes=${rows}&provider=vsphere&regions=Frankfurt,Dublin&hosts=new&v=20`;
 const withRequirement = `${fleet}&growthEvents=2028-07:120&rtoMinutes=60`;
 const withFailover = `${withRequirement}&layout=regional&survive=region`;
 
@@ -20,7 +20,7 @@ const screenshots = [
   {name: "example", address: "", height: 900},
   {
     name: "assumptions",
-    address: "?clusters=60&machines=900&sizedFor=first-order&v=19",
+    address: "?clusters=60&machines=900&v=20",
     height: 900,
     selector: "#assumes"
   },

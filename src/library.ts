@@ -133,7 +133,7 @@ export function parseScenario(content: unknown): ScenarioInput {
 }
 
 /**
- * Reads a list of clusters, groups, node pools or nodes as the site does. A new plan is sized for its first order.
+ * Reads a list of clusters, groups, node pools or nodes as the site does.
  *
  * @param text A table such as CSV, the output of a command such as kubectl, or cluster manifests.
  * @param options Corrections to the columns, and the plan to import into.
@@ -205,8 +205,8 @@ export function risk(scenario: ScenarioInput, options: RiskOptions = {}): PlanRi
 }
 
 /**
- * Returns the bill of materials, with one row per node pool, bucket or other cost. It is sized for today's fleet, or
- * with `sizedFor: "first-order"` for growth through the first purchase period, as on the site.
+ * Returns the bill of materials, with one row per node pool, bucket or other cost. It is sized for growth through the
+ * first purchase period, or with `sizedFor: "today"` for today's fleet.
  *
  * @param scenario The inputs that differ from the defaults.
  * @param options The date from which growth counts. It defaults to the current date.
@@ -245,7 +245,7 @@ export function forecast(scenario: ScenarioInput = {}, options: PlanOptions = {}
 }
 
 /**
- * Ranks designs by TCO, with one row per design. Those that meet the scenario's requirements come first.
+ * Lists one row per design: the recommended one, then those that meet the requirements by TCO, and then the rest.
  *
  * @param scenario The inputs that differ from the defaults, including requirements such as `survive`.
  * @param options The date to forecast from. It defaults to the current date.

@@ -5,7 +5,7 @@ import {joinParagraphs} from "../lib/common/text/format.js";
 import {preventLineBreaks, wrapText} from "../lib/common/text/terminal.js";
 import {listWarnings} from "../lib/notices/plan-notices.js";
 import {describeProblemForLead} from "../lib/notices/summary.js";
-import {findDifferentFirstOrder, formatBomReport} from "../lib/outputs/bom-text.js";
+import {describeTodaysBom, findDifferentFirstOrder, formatBomReport} from "../lib/outputs/bom-text.js";
 import {listFlags} from "../lib/outputs/flags-to-add.js";
 import {buildBomTable} from "../lib/outputs/tables/bom.js";
 import {buildPurchaseList} from "../lib/outputs/tables/purchases.js";
@@ -36,8 +36,6 @@ export async function runBomCommand(call: CliInvocation): Promise<PartialCommand
   // The purchase list has the first order, whatever --sized-for says.
   const differs = name !== "purchases" && findDifferentFirstOrder(forecast);
   const flags = listFlags({sizedFor: "first-order"}, command.input).join(" ");
-  const describeScope = (suggestion: string) =>
-    `This is the hardware for today's fleet. The first order differs, because it also covers growth. To print it, add ${suggestion}.`;
 
   const priceNotes = listWarnings(forecast.plan).flatMap(({code, message}) =>
     name !== "storage" && ["price-region", "price-region-nearest"].includes(code) ? message : []
@@ -45,7 +43,7 @@ export async function runBomCommand(call: CliInvocation): Promise<PartialCommand
 
   if (format !== "table") {
     for (const note of priceNotes) files.log(note);
-    if (differs) files.log(describeScope(flags));
+    if (differs) files.log(describeTodaysBom(flags));
     return {output: (format === "csv" ? formatTableCsv : formatTableMarkdown)(builders[name]())};
   }
 
@@ -53,7 +51,7 @@ export async function runBomCommand(call: CliInvocation): Promise<PartialCommand
     name === "bom" && formatBomReport(forecast),
     (name !== "bom" || details) && formatTableText(builders[name]()).trimEnd(),
     ...priceNotes.map((note) => wrapText(note)),
-    differs && wrapText(describeScope(preventLineBreaks(flags))),
+    differs && wrapText(describeTodaysBom(preventLineBreaks(flags))),
     name === "bom" && !details && "Add --details for each node pool, with its disk targets and cost."
   );
   return {output: `${reachVerdict([], call).opening}${text}\n`};

@@ -2,7 +2,6 @@
 
 import {isObject, tryParseJson} from "../lib/common/text/parse.js";
 import {hasTable, isManifest, isWebPage, isYaml} from "../lib/inputs/scenario/file-kinds.js";
-import {newPlanSettings} from "../lib/inputs/scenario/scale-tiers.js";
 import {findSettingKey} from "../lib/inputs/scenario/short-forms.js";
 import {findImportFlag, type ParsedCommand} from "./arguments.js";
 import type {CliEnvironment} from "./environment.js";
@@ -53,13 +52,12 @@ export function isFleetList(path: string, files: CliEnvironment): boolean {
 }
 
 /**
- * Returns the command with its argument as --scenario, or as the list to import. A list starts a new plan as on the
- * site, unless the command also opens one.
+ * Returns the command with its argument as --scenario, or as the list to import.
  *
  * @throws Error if a flag names another file of the same kind
  */
 export function resolveFleetArgument(command: ParsedCommand, files: CliEnvironment): ParsedCommand {
-  const {fleet, scenario, approvedFile, lists, input, book} = command;
+  const {fleet, scenario, lists, input, book} = command;
   if (fleet === undefined) return command;
 
   if (!isFleetList(fleet, files)) {
@@ -71,6 +69,5 @@ export function resolveFleetArgument(command: ParsedCommand, files: CliEnvironme
 
   if (lists?.classes ?? input.classes)
     throw new Error(`${fleet} is a fleet list, so it cannot be combined with --classes`);
-  const isNew = scenario === undefined && approvedFile === undefined;
-  return {...command, lists: {...lists, classes: fleet}, input: {...(isNew && newPlanSettings), ...input}};
+  return {...command, lists: {...lists, classes: fleet}};
 }

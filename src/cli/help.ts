@@ -42,14 +42,13 @@ const commonFlags: Readonly<Record<string, readonly Key[]>> = {
     "columns",
     "approved",
     "growthPercent",
-    "sizedFor",
     "centraliseMetrics",
     "survive",
     "format",
     "details",
     "failOn"
   ],
-  bom: ["table", "format", "details", "out", ...fleetFlags, "columns", "approved", "growthPercent", "sizedFor"],
+  bom: ["table", "format", "details", "out", ...fleetFlags, "columns", "approved", "growthPercent"],
   grow: [
     ...fleetFlags,
     "approved",
@@ -105,7 +104,6 @@ const shortDescriptions: Readonly<Partial<Record<Key, string>>> = {
   scaleTier: "Example fleet.",
   columns: "Correct how a list is read: Nodes=machinesInRow.",
   growthPercent: "Annual fleet growth in percent. Forecasts assume 20% by default.",
-  sizedFor: "Use first-order for the hardware to order, which covers growth, as on the site.",
   to: "Number of workload clusters that the fleet will grow to.",
   by: "End date of the forecast, such as 2028-12.",
   horizon: "Months to plan for if there is no end date.",

@@ -12,7 +12,7 @@ import {formatScenarioFile} from "../lib/inputs/scenario/file.js";
 import type {ScenarioChanges} from "../lib/inputs/scenario/forms/form.js";
 import {formatScenarioQuery, parseScenarioQuery} from "../lib/inputs/scenario/link.js";
 import {findResult} from "../lib/inputs/scenario/saved-result.js";
-import {newPlanSettings, scaleTierPresets} from "../lib/inputs/scenario/scale-tiers.js";
+import {scaleTierPresets} from "../lib/inputs/scenario/scale-tiers.js";
 import {inferScenarioFromHealthCheckFiles} from "../operations/detected-scenario.js";
 import {
   detectMeasurementFileFormat,
@@ -97,7 +97,7 @@ export function createHealthCheckFileInput(tables: HealthCheckDefinitions, catal
     const message = `The plan now matches your fleet: ${size.join(", ")}.`;
     const linked = readLinkedPlan(catalog);
     if (!linked) {
-      replaceScenarioAndResetBaseline({...detected, ...newPlanSettings}, message);
+      replaceScenarioAndResetBaseline(detected, message);
       return;
     }
     const resets = snapshotInput.value.snapshot && {...clusterSpecificResets, ...reduceToFirstRegion(linked)};

@@ -4,7 +4,6 @@ import {withErrorPrefix} from "../lib/common/text/parse.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {withVersion} from "../lib/inputs/scenario/file-version.js";
 import {withoutFleetSize} from "../lib/inputs/scenario/machine-ratio.js";
-import {newPlanSettings} from "../lib/inputs/scenario/scale-tiers.js";
 import {addAliases} from "../lib/inputs/scenario/short-forms.js";
 import {readSettings} from "../lib/outputs/plan-functions.js";
 import type {RowSource} from "../lib/outputs/row-functions.js";
@@ -32,7 +31,7 @@ export function parseFleetList(
   const columns = choices ? withErrorPrefix("options.columns", () => parseColumnMapping(choices)) : {};
   const rules = formatColumnChoices(options.cells ?? {});
   const cells = rules ? withErrorPrefix("options.cells", () => parseCellRules(rules)) : {};
-  const earlier = options.scenario ? readSettings(source, options.scenario) : newPlanSettings;
+  const earlier = options.scenario ? readSettings(source, options.scenario) : {};
 
   const {input, notes, fleet, layout} = withErrorPrefix("fleet list:", () =>
     importScenarioFieldFromFile("classes", {text, notes: []}, listTables, {

@@ -10,7 +10,6 @@ import {
   type ScenarioWithAlternatives
 } from "../../lib/inputs/scenario/link.js";
 import {findResult} from "../../lib/inputs/scenario/saved-result.js";
-import {newPlanSettings} from "../../lib/inputs/scenario/scale-tiers.js";
 import {completeScenario, pickChosenFields} from "../../lib/inputs/scenario/scenario.js";
 import {createButton} from "../dom.js";
 import {
@@ -98,7 +97,7 @@ function resetSettings(store: ScenarioStore): void {
   const message = "All settings were reset.";
   const sitePlan = readSitePlan(store.catalog);
   if (sitePlan) store.replace(sitePlan, message, {baseline: sitePlan});
-  else openOtherPlan(store, newPlanSettings, message);
+  else openOtherPlan(store, {}, message);
 }
 
 /** Creates a menu that closes when one of its commands is chosen. */

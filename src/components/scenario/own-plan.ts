@@ -2,7 +2,7 @@
 
 import {formatCount} from "../../lib/common/text/format.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
-import {newPlanSettings, type ScaleTierPreset} from "../../lib/inputs/scenario/scale-tiers.js";
+import type {ScaleTierPreset} from "../../lib/inputs/scenario/scale-tiers.js";
 import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
 import {findScaleTier} from "../../lib/model/base/guide.js";
 import {readSitePlan} from "../state/site-plan.js";
@@ -61,10 +61,9 @@ export function followTypedCounts(store: ScenarioStore): TypedCounts {
       }
     }
 
-    const base = finished.size
-      ? store.value
-      : {...newPlanSettings, ...(key === "machines" && {clusters: example.input.clusters})};
-    const input = {...base, [key]: count};
+    const start = key === "machines" ? {clusters: example.input.clusters} : {};
+    const base = finished.size ? store.value : start;
+    const input: ScenarioInput = {...base, [key]: count};
     if ((input.machines ?? Infinity) < (input.clusters ?? 0)) return false;
 
     startPlan(store, input, example);

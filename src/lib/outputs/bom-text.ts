@@ -134,26 +134,17 @@ function identifyHardware(plan: Plan): string {
 }
 
 /**
- * Formats the node pools of the first order. Returns "" if the BOM already lists them.
+ * Says that a BOM for today's fleet is not the hardware to order. Returns "" if it is.
  *
  * @param given The settings that are already on the command line.
  */
-export function formatFirstOrderSection(forecast: GrowthForecast, given: ScenarioInput): string {
-  const plan = findDifferentFirstOrder(forecast);
-  if (!plan) return "";
-
-  const bom = buildBom(plan);
-  const tiers = groupBom(bom, "tier").filter(({tier}) => tier);
-  const rows = [
-    ...tiers.map((group) => [group.name, listSizes(group).join("\n"), ...listHardwareCells(group)]),
-    ["Total", "", ...listHardwareCells(sumBomLines(bom.lines))]
-  ];
-  return formatTitledSection(
-    forecast.installed.length ? "Node pools after the first order" : "Node pools in the first order",
-    formatTerminalTable(listHardwareHeadings(bom, plan), rows),
-    wrapText(`To use this hardware as the BOM, add ${formatFlagsForText({sizedFor: "first-order"}, given)}.`)
-  );
+export function formatFirstOrderNote(forecast: GrowthForecast, given: ScenarioInput): string {
+  if (!findDifferentFirstOrder(forecast)) return "";
+  return wrapText(describeTodaysBom(formatFlagsForText({sizedFor: "first-order"}, given)));
 }
+
+export const describeTodaysBom = (flags: string): string =>
+  `This is the hardware for today's fleet. The first order differs, because it also covers growth. To print it, add ${flags}.`;
 
 function listSizes({tier, lines}: BomGroup): string[] {
   return tier ? [...describeBomLineSizes(lines), describeExistingNodes(lines)].filter(Boolean) : [];

@@ -80,7 +80,7 @@ import {
 } from "../notices/summary.js";
 import {describeHardwareChange, listDisabledOptionalBomTiers} from "../notices/tiers.js";
 import {formatAssumptionsSection} from "./assumptions-text.js";
-import {formatCost, formatFirstOrderSection, formatHardwareSections, formatWhole} from "./bom-text.js";
+import {formatCost, formatFirstOrderNote, formatHardwareSections, formatWhole} from "./bom-text.js";
 import {formatMissedRequirements} from "./designs.js";
 import {formatFlagsForText} from "./flags-to-add.js";
 import {formatManagementSection} from "./management-text.js";
@@ -158,7 +158,7 @@ export function formatPlanReport(
     forecast && formatAssumptionsSection(forecast),
     forecast && riskSection(forecast, given),
     forecast && nextOrderSection(forecast),
-    forecast && formatFirstOrderSection(forecast, given),
+    forecast && formatFirstOrderNote(forecast, given),
     forecast && details && closestLimitsSection(forecast),
     formatTitledSection(
       "Warnings",

@@ -280,9 +280,13 @@ export function parseGrowthSettingsFile(text: string): ParsedGrowthSettingsFile 
   const retired = Object.entries(getLegacyDefaults(readVersion({...content, schema}) ?? CURRENT_DEFAULTS_VERSION));
   return {
     input: validateScenario({...settings, ...(step !== "auto" && {purchaseMonths: step})}),
-    defaults: Object.fromEntries(retired.filter(([key]) => key === "purchaseMonths" || findGrowthFieldKey(key)))
+    defaults: Object.fromEntries(retired.filter(([key]) => isGrowthDefault(key)))
   };
 }
+
+/** An old growth file says how the fleet grows, but not which BOM a new plan shows. */
+const isGrowthDefault = (key: string): boolean =>
+  key === "purchaseMonths" || (key !== "sizedFor" && findGrowthFieldKey(key) !== undefined);
 
 /** Formats a scenario file with exactly these settings, and with their result and comparison if those are given. */
 export function formatScenarioFile(input: ScenarioInput, result?: UnsealedResult, comparison = ""): string {
