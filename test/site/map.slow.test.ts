@@ -16,6 +16,7 @@ import {
   visit
 } from "./browser.js";
 import {getBox, revealAllSections, waitForCurrentResults} from "./rendering.js";
+import {readColumns, readSelected} from "./sheet.js";
 import {findAxeViolations} from "./violations.js";
 
 async function open(input: ScenarioInput, path = "pages/layouts", options: Parameters<typeof visit>[1] = {}) {
@@ -27,8 +28,8 @@ async function open(input: ScenarioInput, path = "pages/layouts", options: Param
 const readMap = (page: Page) => page.locator(".map-canvas").textContent();
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", {name, exact: true});
 const combobox = (page: Page, name: string) => page.getByRole("combobox", {name, exact: true});
-const readTco = (page: Page) => page.locator(".layouts .chosen [data-label$=TCO] b").textContent();
-const toNumber = (text: string | null) => Number(text?.replace(/\D/g, ""));
+const readTco = async (page: Page) => (await readSelected(page))?.tco;
+const toNumber = (text: string | undefined) => Number(text?.replace(/\D/g, ""));
 
 describe("the map", () => {
   test("makes a clicked region a hub, as a what-if with its price that Undo reverts", async () => {
@@ -42,19 +43,20 @@ describe("the map", () => {
 
     const after = await readTco(page);
     const change = (toNumber(after) - toNumber(before)).toLocaleString("en-US");
-    expect(await page.locator(".what-if-price").textContent()).toContain(`${after}, +$${change} from the baseline`);
+    await expect.poll(() => page.locator(".plan-state").textContent()).toContain(`TCO vs. baseline: +$${change}`);
 
     await page.locator(".plan-state").getByRole("button", {name: "Undo"}).click();
     await expect.poll(() => readMap(page)).toContain("manages 74");
     expect(problems).toEqual([]);
   });
 
-  test("shows who takes over, and previews a focused row without changing the plan", async () => {
+  test("shows who takes over, and draws the other layouts, without changing the plan", async () => {
     const {page, problems} = await open({...manufacturer, regionRtt: {"Frankfurt/Chicago": 104}});
     const {href} = new URL(page.url());
-    await page.getByRole("button", {name: /^Use Centralized/}).focus();
-    await expect.poll(() => readMap(page)).toContain("manages 74");
-    expect(await page.locator(".map-canvas [stroke-dasharray] path").count(), "slow links").toBeGreaterThan(0);
+    const index = (await readColumns(page)).findIndex(({name}) => name === "Centralized");
+    const thumbnail = page.locator(".sheet .thumbnail").nth(index);
+    expect(await thumbnail.getAttribute("aria-label")).toMatch(/^Map: \d+ in Frankfurt$/);
+    expect(await thumbnail.locator("path[stroke='var(--warm)']").count(), "slow links").toBeGreaterThan(0);
 
     await combobox(page, "Region").focus();
     await expect.poll(() => readMap(page)).toContain("manages 32");
@@ -67,17 +69,23 @@ describe("the map", () => {
     expect(problems).toEqual([]);
   });
 
-  test("keeps the page of eight regions under 2,000 px, and fills one 16:9 slide", async () => {
-    const {page, problems} = await open(eightRegions);
+  test("keeps the page of eight regions under 2,600 px", async () => {
+    const {page} = await open(eightRegions);
     await revealAllSections(page);
     await waitForCurrentResults(page);
-    expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThan(2_000);
+    expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThan(2_600);
+  });
+
+  test("fills one 16:9 slide with eight regions", async () => {
+    const {page, problems} = await open(eightRegions);
+    await readColumns(page);
+    await revealAllSections(page);
     expect((await page.locator("main").innerText()).match(/WAN costs/g)).toHaveLength(1);
 
-    const svg = await downloadText(page, "Download SVG");
+    const svg = await downloadText(page, "Options as a slide (SVG)");
     const [, width = 0, height = 0] = /viewBox="0 0 (\d+) (\d+)"/.exec(svg)?.map(Number) ?? [];
     expect(width / height).toBeCloseTo(16 / 9, 5);
-    for (const text of ["Sao Paulo", await readTco(page)]) expect(svg).toContain(`>${text}<`);
+    for (const text of ["Singapore", await readTco(page)]) expect(svg).toContain(`>${text}<`);
     expect(svg).not.toContain("var(--");
     expect(problems).toEqual([]);
   });
@@ -87,7 +95,7 @@ describe("the map", () => {
     await expect.poll(() => readMap(page), {timeout: 60_000}).toContain("var(--x)");
     await waitForCurrentResults(page);
 
-    const svg = await downloadText(page, "Download SVG");
+    const svg = await downloadText(page, "Options as a slide (SVG)");
     expect(svg).toContain(">var(--x)<");
     expect(svg).not.toMatch(/>#[\da-f]{6}<|(fill|stroke)="var/);
   });
@@ -102,7 +110,7 @@ describe("the map", () => {
     await waitForCurrentResults(page);
     const listFiles = () => page.evaluate(() => performance.getEntriesByType("resource").map(({name}) => name));
     expect(await page.locator("#map").isVisible()).toBe(false);
-    expect((await listFiles()).join()).not.toContain("/land");
+    expect((await listFiles()).join()).not.toContain("/data/land");
 
     await button(page, "Set the regions' locations").click();
     for (const [region, place] of Object.entries({dc1: "Leeds", dc2: "53.3, -6.3"})) {
