@@ -154,9 +154,12 @@ describe("BOM page downloads", () => {
   });
 
   test("the servers to order, including those for growth, add up to the upfront cost", async () => {
-    const {page} = await visit("pages/bill?clusters=2400&provider=metal3&centraliseMetrics=true&to=6000", {
-      folded: false
-    });
+    const {page} = await visit(
+      "pages/bill?clusters=2400&provider=metal3&centraliseMetrics=true&to=6000&sizedFor=today",
+      {
+        folded: false
+      }
+    );
     await page
       .locator("#servers")
       .getByText(/for growth/)

@@ -43,17 +43,17 @@ describe("the BOM page", () => {
     const distinct = rows.filter((row) => ["", "mc1"].includes(row["Management cluster"] ?? ""));
     expect(await page.locator(ITEM_ROWS).count()).toBe(distinct.length);
     expect(await totalsOnScreen(page)).toEqual(totalsInFile(csv));
-    expect(csv).toBe(await cliBom(`${xlFlags} --sized-for first-order`));
+    expect(csv).toBe(await cliBom(xlFlags));
     expect(await countWrappedRows(page)).toBe(0);
     expect(problems).toEqual([]);
   });
 
   test("exports the same CSV as the CLI for a plan in euros that buys servers for growth", async () => {
-    const {page} = await visit("pages/bill?clusters=1800&provider=metal3&to=12000&currency=EUR:0.92");
+    const {page} = await visit("pages/bill?clusters=1800&provider=metal3&to=12000&currency=EUR:0.92&sizedFor=today");
     const csv = await exportBom(page);
 
     expect(csv).toContain("for growth");
-    const flags = "--clusters 1800 --provider metal3 --to 12000 --currency EUR:0.92";
+    const flags = "--clusters 1800 --provider metal3 --to 12000 --currency EUR:0.92 --sized-for today";
     expect(csv).toBe(await cliBom(flags));
     expect(await downloadText(page, "Purchase list (CSV)")).toBe(await cliBom(`${flags} --table purchases`));
     expect(await downloadText(page, "Wide BOM (CSV)")).toBe(await cliBom(flags, "plan --format bom"));

@@ -11,7 +11,6 @@ import {enter, phoneViewport, readClusters, visit} from "./browser.js";
 import {waitForCurrentResults, waitForPaint} from "./rendering.js";
 
 const FLEET = "?clusters=300&machines=9000&growthPercent=40&basis=demand";
-const FIRST_ORDER = "sizedFor=first-order";
 const WAIT = {timeout: 120_000};
 const TCO = ".key-figures > :has(dt:text('TCO'))";
 /** This is long enough for the preparation of a stop to have started. */
@@ -124,12 +123,12 @@ describe("every undimmed figure during a drag equals its settled value", () => {
   const tall = {viewport: {width: 1440, height: 1_500}};
 
   test.each([
-    ["", `hosts=existing&${FIRST_ORDER}`, TCO],
-    ["", `hosts=new&${FIRST_ORDER}`, TCO],
+    ["", "hosts=existing", TCO],
     ["", "hosts=new", TCO],
-    ["", `provider=aws&commitment=3yr&${FIRST_ORDER}`, TCO],
-    ["pages/cost", "hosts=new", TCO],
-    ["pages/orders", `hosts=new&${FIRST_ORDER}`, ".orders-chart svg"]
+    ["", "hosts=new&sizedFor=today", TCO],
+    ["", "provider=aws&commitment=3yr", TCO],
+    ["pages/cost", "hosts=new&sizedFor=today", TCO],
+    ["pages/orders", "hosts=new", ".orders-chart svg"]
   ])("on /%s with %s, where the forecast is dimmed unless the stop is prepared", async (path, hosting, live) => {
     const page = await openPage(`${path}${FLEET}&${hosting}`, tall);
     expect(await checkStop(page, 19, live)).toBe(true);
@@ -146,7 +145,7 @@ describe("every undimmed figure during a drag equals its settled value", () => {
   test.each(["pages/bill", "pages/layouts", "pages/scale", "pages/memo"])(
     "on /%s, which prepares only the bars",
     async (path) => {
-      const page = await openPage(`${path}${FLEET}&hosts=new&${FIRST_ORDER}`, tall);
+      const page = await openPage(`${path}${FLEET}&hosts=new`, tall);
       await checkStop(page, 19, ".what-if");
       await prepareStops(page, 0);
       const names = await page.evaluate<string[]>("jobs.filter((job) => job.isStop).map((job) => job.name)");
@@ -158,7 +157,7 @@ describe("every undimmed figure during a drag equals its settled value", () => {
 test.each(["", "pages/orders"])(
   "the forecast chart of /%s is updated in place, to what a new page draws",
   async (path) => {
-    const page = await openPage(`${path}${FLEET}&hosts=new&${FIRST_ORDER}`);
+    const page = await openPage(`${path}${FLEET}&hosts=new`);
     const chart = page.locator(".capacity-chart");
     const line = await chart.locator("path.fleet").elementHandle();
     const before = await chart.textContent();
@@ -288,7 +287,7 @@ describe("preparing stops", () => {
 });
 
 test("the heap stops growing as a slider moves", async () => {
-  const {page} = await visit("?clusters=400&machines=8000&sizedFor=first-order");
+  const {page} = await visit("?clusters=400&machines=8000");
   const session = await page.context().newCDPSession(page);
   await page.getByRole("slider").first().focus();
 

@@ -108,7 +108,7 @@ describe("Plan your fleet", () => {
     expect(await select(page, "Managed with").locator(":checked").textContent()).toContain("Argo CD");
     await button(page, "Show my plan").press("Enter");
 
-    await inAddress(page).toEqual({clusters: "45", machines: "600", provider: "vsphere", sizedFor: "first-order"});
+    await inAddress(page).toEqual({clusters: "45", machines: "600", provider: "vsphere"});
     await expect.poll(() => readHeadline(page)).toMatch(/^45 clusters/);
     expect(await page.locator("h1:focus").count()).toBe(1);
     expect(await page.locator(".key-figures").textContent()).toContain(cost);
@@ -152,8 +152,7 @@ describe("Plan your fleet", () => {
       layout: "regional",
       etcdNodes: "own",
       centraliseMetrics: "true",
-      fleetController: "true",
-      sizedFor: "first-order"
+      fleetController: "true"
     });
     await enter(page, "Machines", "18000");
     await page
@@ -238,7 +237,6 @@ describe("Plan your fleet", () => {
     await button(page, "Show my plan").click();
     await inAddress(page).toEqual({
       provider: "aws",
-      sizedFor: "first-order",
       regions: expect.any(String),
       classes: expect.stringContaining("shop")
     });

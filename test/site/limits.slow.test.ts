@@ -6,7 +6,7 @@ import {waitForCurrentResults, waitUntilStable} from "./rendering.js";
 describe("the Limits page", () => {
   test("shows the capacity limit that is reached first, the date to expand and a monthly forecast", async () => {
     const query =
-      "?clusters=300&machines=7500&growthPercent=20&start=2040-01-01&currency=EUR:0.92&vmManagerScope=management-cluster";
+      "?clusters=300&machines=7500&growthPercent=20&start=2040-01-01&currency=EUR:0.92&vmManagerScope=management-cluster&sizedFor=today";
     const {page, problems} = await visit(`pages/limits${query}`);
     await waitUntilStable(page);
 

@@ -17,7 +17,7 @@ const fleet = "clusters=300&machines=6000&clustersPercent=60&basis=demand";
 const plans = [
   {
     name: "a first order of servers in euros",
-    query: `${fleet}&provider=vsphere&hosts=new&centraliseMetrics=true&sizedFor=first-order&currency=EUR:0.92`
+    query: `${fleet}&provider=vsphere&hosts=new&centraliseMetrics=true&currency=EUR:0.92`
   },
   {
     name: "a running cluster on existing hosts",

@@ -29,7 +29,7 @@ async function startDrag(page: Page): Promise<void> {
 
 describe("the BOM on screen", () => {
   test.each([
-    ["a first order", `${telco}&sizedFor=first-order`],
+    ["a first order", telco],
     ["a link from 0.6.0", `${telco}&v=13`]
   ])("of %s is in the export, and no pool grows before its runway ends", async (_, query) => {
     const {page} = await visit(`?${query}`);
@@ -72,7 +72,7 @@ describe("the BOM on screen", () => {
   });
 
   test("dims what depends on the server while a slider moves", async () => {
-    const {page} = await visit("?clusters=250&provider=vsphere&hosts=new&sizedFor=first-order");
+    const {page} = await visit("?clusters=250&provider=vsphere&hosts=new");
     await waitForCurrentResults(page);
     const isUpfrontDimmed = () =>
       page
@@ -90,7 +90,7 @@ describe("the BOM on screen", () => {
 });
 
 describe("a download right after a change", () => {
-  const query = "clusters=250&provider=vsphere&hosts=new&regions=us,eu&sizedFor=first-order";
+  const query = "clusters=250&provider=vsphere&hosts=new&regions=us,eu";
 
   test.each([
     ["pages/cost", "Export CSV: cost by year"],

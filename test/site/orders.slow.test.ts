@@ -34,7 +34,7 @@ async function readServers(page: Page): Promise<number[]> {
 describe("the Orders page", () => {
   test("says whether a running cluster can take an acquisition", async () => {
     const {page, problems} = await visit(
-      "pages/orders?clusters=220&machines=3300&platform=cluster-api&start=2040-01&overrides=tested/machine:20000"
+      "pages/orders?clusters=220&machines=3300&platform=cluster-api&start=2040-01&overrides=tested/machine:20000&sizedFor=today"
     );
     await button(page, "Add a management cluster").click();
     const cells = {"1: vCPU": "8", "1: RAM (GiB)": "32", "2: Nodes": "4", "2: vCPU": "16", "2: RAM (GiB)": "64"};

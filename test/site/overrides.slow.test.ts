@@ -4,7 +4,9 @@ import {waitUntilStable} from "./rendering.js";
 
 describe("overrides", () => {
   test("are entered in a number's explanation, saved in the URL and reset from the list of overrides", async () => {
-    const {page, problems} = await visit("pages/limits?clusters=300&machines=7500&vmManagerScope=management-cluster");
+    const {page, problems} = await visit(
+      "pages/limits?clusters=300&machines=7500&vmManagerScope=management-cluster&sizedFor=today"
+    );
     const readLimit = () => page.locator("#prism-vms").textContent();
     const panel = page.locator("dialog.explain");
     await waitUntilStable(page);

@@ -22,7 +22,7 @@ const focusedName = (page: Page) =>
 describe("the Overview page", () => {
   test("shows the same capacity and exhaustion date in the summary, chart, action plan and table", async () => {
     const {page, problems} = await visit(
-      "?clusters=50&to=200&centraliseMetrics=true&free=vcpu:64,memoryGiB:256&components=nkp-autoscaler:0,nkp-ceph:0,nkp-observer:0"
+      "?clusters=50&to=200&centraliseMetrics=true&free=vcpu:64,memoryGiB:256&components=nkp-autoscaler:0,nkp-ceph:0,nkp-observer:0&sizedFor=today"
     );
     await revealSection(page, "details");
     const runway = await textOf(page, '.key-figures > :has(dt:text("Runway"))');

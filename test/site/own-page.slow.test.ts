@@ -88,7 +88,7 @@ describe("pages added to a fresh clone", () => {
   });
 
   test("a page with a helper module and no heading shows the Overview's BOM, and can be searched for", async () => {
-    const {page, problems} = await open("pages/parts.html?clusters=1700&hosts=new&growthPercent=100");
+    const {page, problems} = await open("pages/parts.html?clusters=1700&hosts=new&growthPercent=100&sizedFor=today");
     await enter(page, "Workload clusters", "1800");
     await page.waitForURL(/clusters=1800/);
     await page.locator(".sheet [data-row=tco]").waitFor();

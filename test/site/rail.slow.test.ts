@@ -211,7 +211,7 @@ describe("the rail", () => {
     await page.getByLabel("Scenario file").setInputFiles({name: "fleet.yaml", mimeType: "", buffer: yaml});
     await expect.poll(() => readHeadline(page)).toContain("640 clusters");
     await chooseFromFileMenu(page, "Reset all settings");
-    await inAddress(page).toEqual({sizedFor: "first-order"});
+    await inAddress(page).toEqual({});
     expect(problems).toEqual([]);
   });
 

@@ -90,7 +90,9 @@ describe("the Scale map page", () => {
     [270, "at 271 clusters, in 2032"],
     [2_000, "at 2,001 clusters, not within 10 years"]
   ])("marks the next management cluster with a cap of %d clusters", async (cap, when) => {
-    const {page} = await visit(`pages/scale?clusters=100&machines=500&growthPercent=20&scaleOutAt=${cap}`);
+    const {page} = await visit(
+      `pages/scale?clusters=100&machines=500&growthPercent=20&scaleOutAt=${cap}&sizedFor=today`
+    );
     await waitUntilStable(page);
     const lines = await page.locator(".map-tag").first().locator("text").allTextContents();
     expect(lines.join(" ")).toBe(`Next management cluster ${when}`);
@@ -127,7 +129,7 @@ describe("the Scale map page", () => {
 
   test("shows the same cost as its CSV export and the Overview in the display currency", async () => {
     // This fleet is a corner of the coarse grid of all tiers, so the export always has it.
-    const query = "?clusters=70&machines=1000&provider=aws&currency=EUR:0.92";
+    const query = "?clusters=70&machines=1000&provider=aws&currency=EUR:0.92&sizedFor=today";
     const {page, problems} = await visit(`pages/scale.html${query}`);
     await page.getByLabel("Show all scale tiers").check();
     await page.getByRole("button", {name: "Cost", exact: true}).click();
