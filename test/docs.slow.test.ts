@@ -41,7 +41,7 @@ describe("documentation", () => {
   });
 
   test("keeps the worked example in model.md consistent with plan()", () => {
-    const planned = plan({clusters: 300, machines: 6_000, priceBook: "aws"}, priced);
+    const planned = plan({clusters: 300, machines: 6_000, priceBook: "aws", sizedFor: "today"}, priced);
     const text = readFileSync("docs/model.md", "utf8");
     const rows = [...text.matchAll(/^\| [^|]+ \|([^|]*)\| \$?([\d,]+(?:\.(\d+))?)[ \w]* \| `(.+)` \|$/gm)];
     expect(rows).toHaveLength(text.match(/` \|$/gm)?.length ?? Number.NaN);
@@ -139,10 +139,10 @@ describe("the samples in overrides.md", () => {
 });
 
 describe("the manual's examples", () => {
-  const guideFleet = "plan --classes examples/fleet.csv --provider vsphere --hosts new --sized-for first-order";
+  const guideFleet = "plan --classes examples/fleet.csv --provider vsphere --hosts new";
   const withEvent = `${guideFleet} --growth-events 2028-07:120`;
   const withFailover = `${withEvent} --rto-minutes 60 --layout regional --survive region`;
-  const firstOrder = "plan --clusters 300 --sized-for first-order";
+  const firstOrder = "plan --clusters 300";
   const edgeFleet = "plan --clusters 3000 --machines 9000";
 
   const files = {"examples/fleet.csv": readFileSync("examples/fleet.csv", "utf8")};
@@ -155,7 +155,7 @@ describe("the manual's examples", () => {
       "user-guide",
       guideFleet,
       /need 1 management cluster.* (\$\S+) Purchase of 4 /,
-      "four servers in Frankfurt, which cost # and"
+      "in Frankfurt, on four servers, which cost #."
     ],
     ["user-guide", guideFleet, /growth to (\d+) clusters/, "to # clusters"],
     ["user-guide", withEvent, /(\$\S+) Purchase of 4 /, "more memory and cost #."],
@@ -216,7 +216,7 @@ describe("the manual's examples", () => {
     ["hardware", `${firstOrder} --hosts new`, /(\S+) TB usable/, "× 70% = # TB"],
     ["model", edgeFleet, /workers (\d+) × /, "reduces the workers from # to"],
     ["model", `${edgeFleet} --set rule/node-pods=250`, /workers (\d+) × /, " to #. See"],
-    ["model", "plan --clusters 300", /Required today \d+ (\d+)/, "needs # vCPU today"],
+    ["model", "plan --clusters 300 --sized-for today", /Required today \d+ (\d+)/, "needs # vCPU today"],
     [
       "model",
       firstOrder,
@@ -232,7 +232,7 @@ describe("the manual's examples", () => {
     ],
     [
       "storage-and-network",
-      "bom --clusters 300 --sized-for first-order --table storage",
+      "bom --clusters 300 --table storage",
       /Details:.* Control plane (\S+) \d+ \d+ (\d+)/,
       "# write IOPS with a p99 latency of at most # ms"
     ],
