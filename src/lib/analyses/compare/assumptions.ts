@@ -91,10 +91,9 @@ export function listScenarioSettingsForPrintout(
 ): FormattedScenarioSettingGroup[] {
   const changed = pickNonDefaultFields(scenario, catalog);
 
-  // The site sizes a new plan for the first order unasked, and a fleet table's totals are the sums of the user's rows.
+  // A fleet table's totals are the sums of the user's rows.
   const isDefault = (key: FieldKey): boolean =>
-    key === "sizedFor" ||
-    (!(key in changed) && (hasOneProfile(scenario) || (key !== "clusters" && key !== "machines")));
+    !(key in changed) && (hasOneProfile(scenario) || (key !== "clusters" && key !== "machines"));
 
   const isListed = (key: FieldKey): boolean => {
     if (key === "overrides" || growthKeys.includes(key) || isFieldSpecificToGrowthMode(key)) return false;
