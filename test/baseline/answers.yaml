@@ -14,7 +14,7 @@
     summary: "Selected design: one management cluster on Nutanix, with a 3-year TCO of $14,203 before licenses. Today's fleet is 60 workload clusters with 1,200 machines."
     workloadLicensesUsd: 0
     actions:
-      - "Now: Reserve 60 vCPU, 240 GiB RAM and 1,200 GiB of disk (covers growth to December 2027). Today's 60 clusters already need this amount"
+      - "Now: Reserve 60 vCPU, 240 GiB RAM and 1,200 GiB of disk (covers growth to December 2027). Sized for 72 clusters"
       - "By September 2027: Reserve 1 more VM with 8 vCPU, 32 GiB RAM and 150 GiB of disk. Platform worker CPU runs out in April 2028, at 76 workload clusters. That is within the purchase period that starts in December 2027. This order is sized for growth to 86 clusters (December 2028)"
       - "By December 2028: Confirm that each etcd disk sustains 1,200 IOPS, 500 sequential IOPS and 100 MB/s. The targets are higher for the 104 workload clusters of that purchase period"
     warnings: []
@@ -30,9 +30,10 @@
       - $37/month, amortized, for Prism Central VMs.
       - "Not estimated: workload clusters, licenses, software support and staff."
     risks:
-      - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 81 min). With “Several with failover” (+$106/month; +$14,202 in 3-year TCO, including growth), the others take over in about 36 min without new hardware."
+      - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 83 min). With “Several with failover” (+$106/month; +$14,202 in 3-year TCO, including growth), the others take over in about 37 min without new hardware."
     openIssues:
-      - Reserve surge capacity for 120 machines on your workload hosts. A controller upgrade on mc1 can roll all of its clusters at once.
+      - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 81 min)."
+      - Reserve surge capacity for 144 machines on your workload hosts. A controller upgrade on mc1 can roll all of its clusters at once.
       - CAPX v1.9 requires Prism Central 7.5 and Prism Element 7.5 or later.
       - Upgrade CAPX v1.9 to a newer release before you install Cluster API v1.16 (expected in April 2027). Cluster API v1.16 drops the v1beta1 contract, which CAPX v1.9 implements.
       - 1 price differs from the price book.
@@ -70,7 +71,7 @@
             value: 0 days
             isDefault: true
           - label: Size the BOM for
-            value: Today's fleet
+            value: The first order
             isDefault: true
           - label: Fiscal year start
             value: January
@@ -217,7 +218,7 @@
     - "Summary,3-year TCO: note,,Excludes licenses,Excludes licenses"
     - Summary,TCO change from this plan,USD,0,14202
     - Summary,Hardware,,"9 VMs, 60 vCPU","18 VMs, 120 vCPU"
-    - Summary,If a management cluster fails,,100% unmanaged. Restored from a backup in 81 min,Fails over. The others take over in 36 min
+    - Summary,If a management cluster fails,,100% unmanaged. Restored from a backup in 83 min,Fails over. The others take over in 37 min
     - 3-year TCO by tier,Control plane,USD,3832,7663
     - 3-year TCO by tier,Platform workers,USD,10371,20742
     - Payments,Monthly,USD,105,211
@@ -353,13 +354,14 @@
     excludedCosts:
       - "Not estimated: workload clusters, licenses, software support and staff."
     risks:
-      - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters. With “Regional with failover” (+$2,597/month; +$75,178 in 3-year TCO, including growth), the others take over in about 64 min without new hardware, and also have the capacity for a lost region.
+      - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (28 vCPU) to take over its workload clusters. With “Regional with failover” (+$2,042/month; +$75,178 in 3-year TCO, including growth), the others take over in about 68 min without new hardware, and also have the capacity for a lost region.
     openIssues:
+      - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters.
       - Provisioning concurrency is unknown for AWS. Creation and upgrade times assume 10 machines at a time.
-      - Monitor Argo CD application controller and repo server memory as you add clusters. The BOM budgets 45.8 GiB for Argo CD per management cluster, and the high estimate is 275 GiB. The BOM counts each workload cluster's pods and CRDs, but other objects and repository size are not modeled.
-      - Raise Kyverno's memory limits to the values in the generated configuration. The BOM budgets 0.48 GiB per management cluster for typical usage. Policies that match all objects can raise usage to 0.97 GiB, which exceeds the default limit in the Helm chart.
-      - CPU and memory for Argo CD are extrapolated. Benchmarks cover up to 300 objects per management cluster, and this plan has 7,000.
-      - Argo CD needs about 42 min to sync all applications. It is limited by CPU, so spare cores on the workers shorten this.
+      - Monitor Argo CD application controller and repo server memory as you add clusters. The BOM budgets 50 GiB for Argo CD per management cluster, and the high estimate is 300 GiB. The BOM counts each workload cluster's pods and CRDs, but other objects and repository size are not modeled.
+      - Raise Kyverno's memory limits to the values in the generated configuration. The BOM budgets 0.49 GiB per management cluster for typical usage. Policies that match all objects can raise usage to 1.03 GiB, which exceeds the default limit in the Helm chart.
+      - CPU and memory for Argo CD are extrapolated. Benchmarks cover up to 300 objects per management cluster, and this plan has 7,680.
+      - Argo CD needs about 44 min to sync all applications. It is limited by CPU, so spare cores on the workers shorten this.
       - Upgrade CAPA v2.13 to a newer release before you install Cluster API v1.16 (expected in April 2027). Cluster API v1.16 drops the v1beta1 contract, which CAPA v2.13 implements.
       - The Cluster API provider for AWS has not been benchmarked. The plan counts the provider's custom resources, but their sizes and the controller's polling rate have not been measured. Controller CPU and memory are extrapolated from benchmarks of another provider (Metal3).
       - Regional prices have different dates (2024-08-09; 2026-07-20). This may explain part of the cost difference between regions.
@@ -391,7 +393,7 @@
             value: 1,210 clusters, 24,200 machines
             isDefault: true
           - label: Size the BOM for
-            value: Today's fleet
+            value: The first order
             isDefault: true
           - label: Fiscal year start
             value: January
@@ -542,30 +544,30 @@
     - Summary,3-year TCO,USD,121947,173151,248329
     - "Summary,3-year TCO: note,,Excludes licenses,Excludes licenses,Excludes licenses"
     - Summary,TCO change from this plan,USD,-51204,0,75178
-    - Summary,Hardware,,"8 VMs, 64 vCPU","14 VMs, 88 vCPU","16 VMs, 128 vCPU"
-    - Summary,Peak WAN traffic,Mbit/s,113,0,0
+    - Summary,Hardware,,"8 VMs, 64 vCPU","16 VMs, 104 vCPU","16 VMs, 128 vCPU"
+    - Summary,Peak WAN traffic,Mbit/s,124,0,0
     - Summary,Worst round trip,,89 ms,Local,Local
-    - Summary,If us-east-1 fails,,Management stops. Restored in 2.4 h,Others stay managed,Fails over
+    - Summary,If us-east-1 fails,,Management stops. Restored in 2.5 h,Others stay managed,Fails over
     - 3-year TCO by tier,Control plane,USD,40970,63945,86470
     - 3-year TCO by tier,Platform workers,USD,75152,106587,159241
     - 3-year TCO by tier,Transfer and other costs,USD,5825,2619,2618
-    - Amortized monthly cost by region,us-east-1,USD,2803,1578,2802
-    - Amortized monthly cost by region,eu-west-1,USD,0,1751,3124
-    - Amortized monthly cost by region,Data transfer,USD,123,57,57
-    - Payments,Monthly,USD,2926,3386,5983
+    - Amortized monthly cost by region,us-east-1,USD,2802,1841,2803
+    - Amortized monthly cost by region,eu-west-1,USD,0,2044,3124
+    - Amortized monthly cost by region,Data transfer,USD,128,58,58
+    - Payments,Monthly,USD,2930,3943,5985
     - Payments,"Cash, Dec 2026",USD,2925,3941,5982
     - Payments,"Cash, 2027",USD,35605,52963,72593
     - Payments,"Cash, 2028",USD,42429,57655,86547
     - Payments,"Cash, Jan–Nov 2029",USD,40988,58592,83207
     - Hardware,Management clusters,,1,2,2
-    - Hardware,vCPU,,64,88,128
-    - Hardware,RAM (GiB),,416,352,832
-    - Hardware,Disk (GiB),,1000,1624,2000
+    - Hardware,vCPU,,64,104,128
+    - Hardware,RAM (GiB),,416,416,832
+    - Hardware,Disk (GiB),,1000,1880,2000
     - Runway,Can manage,,"1,300 clusters","2,600 clusters","1,300 clusters"
     - Runway,Next management cluster,,After December 2029,After December 2029,After December 2029
     - Requirements and risks,Meets the requirements,,Yes,Yes,Yes
     - Requirements and risks,Blast radius,,100% of the fleet,50% of the fleet,50% of the fleet
-    - Requirements and risks,If a management cluster fails,,100% unmanaged. Restored from a backup in 2.4 h,"50% unmanaged. The others take over in 64 min, once hardware is added",Fails over. The others take over in 64 min
+    - Requirements and risks,If a management cluster fails,,100% unmanaged. Restored from a backup in 2.5 h,"50% unmanaged. The others take over in 68 min, once hardware is added",Fails over. The others take over in 68 min
   failure:
     - If a management cluster or a region fails, recovery requires more hardware. If a zone fails, management continues with a shortfall of 8 vCPU at full load.
     - No outage, but a shortfall of 8 vCPU at full load
@@ -674,17 +676,18 @@
     excludedCosts:
       - "Not estimated: workload clusters, licenses, software support and staff."
     risks:
-      - No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
-      - Hosted control planes require 72 dedicated nodes. API load from their operators is not modeled. In a public report on 440 hosted clusters, API servers with 64 GiB ran out of memory.
-      - Upgrading all hosted control planes at once starts 2,925 surge pods. The planned nodes can absorb this surge for all 150 control planes on a management cluster.
+      - No failover capacity. If a management cluster fails, 164 hosted control planes go down with it and must be restored from backups.
+      - Hosted control planes require 78 dedicated nodes. API load from their operators is not modeled. In a public report on 440 hosted clusters, API servers with 64 GiB ran out of memory.
+      - Upgrading all hosted control planes at once starts 3,198 surge pods. The planned nodes can absorb this surge for all 164 control planes on a management cluster.
     openIssues:
-      - Raise the Azure Service Operator memory limit. It ships with 512 MiB, and this plan estimates 404 MiB (up to 806 MiB). The generated controllers/limit-memory.sh raises it once the controller is installed.
+      - No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
+      - Raise the Azure Service Operator memory limit. It ships with 512 MiB, and this plan estimates 406 MiB (up to 809 MiB). The generated controllers/limit-memory.sh raises it once the controller is installed.
       - Provisioning concurrency is unknown for Azure. Creation and upgrade times assume 10 machines at a time.
-      - Monitor Argo CD application controller and repo server memory as you add clusters. The BOM budgets 19.3 GiB for Argo CD per management cluster, and the high estimate is 126 GiB. The BOM counts each workload cluster's pods and CRDs, but other objects and repository size are not modeled.
-      - Run a current cert-manager version with this plan's memory limits. The BOM budgets 0.4 GiB for cert-manager per management cluster. Versions that cache entire Secrets use up to 1.42 GiB.
-      - Raise Kyverno's memory limits to the values in the generated configuration. The BOM budgets 0.45 GiB per management cluster for typical usage. Policies that match all objects can raise usage to 0.85 GiB, which exceeds the default limit in the Helm chart.
-      - CPU and memory for Argo CD are extrapolated. Benchmarks cover up to 300 objects per management cluster, and this plan has 3,000.
-      - Argo CD needs about 26 min to sync all applications. It is limited by CPU, so spare cores on the workers shorten this.
+      - Monitor Argo CD application controller and repo server memory as you add clusters. The BOM budgets 20.6 GiB for Argo CD per management cluster, and the high estimate is 128 GiB. The BOM counts each workload cluster's pods and CRDs, but other objects and repository size are not modeled.
+      - Run a current cert-manager version with this plan's memory limits. The BOM budgets 0.42 GiB for cert-manager per management cluster. Versions that cache entire Secrets use up to 1.53 GiB.
+      - Raise Kyverno's memory limits to the values in the generated configuration. The BOM budgets 0.46 GiB per management cluster for typical usage. Policies that match all objects can raise usage to 0.9 GiB, which exceeds the default limit in the Helm chart.
+      - CPU and memory for Argo CD are extrapolated. Benchmarks cover up to 300 objects per management cluster, and this plan has 3,280.
+      - Argo CD needs about 28 min to sync all applications. It is limited by CPU, so spare cores on the workers shorten this.
       - Upgrade CAPZ v1.26 to a newer release before you install Cluster API v1.16 (expected in April 2027). Cluster API v1.16 drops the v1beta1 contract, which CAPZ v1.26 implements.
       - The Cluster API provider for Azure has not been benchmarked. The plan counts the provider's custom resources, but their sizes and the controller's polling rate have not been measured. Controller CPU and memory are extrapolated from benchmarks of another provider (Metal3).
       - The HyperShift operator reconciles 10 clusters at a time. Its reconciliation time is not included in the provisioning estimate.
@@ -718,7 +721,7 @@
             value: 259 clusters, 1,554 machines
             isDefault: true
           - label: Size the BOM for
-            value: Today's fleet
+            value: The first order
             isDefault: true
           - label: Fiscal year start
             value: January
@@ -866,20 +869,20 @@
     - Summary,3-year TCO,USD,2299919
     - "Summary,3-year TCO: note,,Excludes licenses"
     - Summary,TCO change from this plan,USD,0
-    - Summary,Hardware,,"80 VMs, 1,196 vCPU"
+    - Summary,Hardware,,"86 VMs, 1,292 vCPU"
     - Summary,If a management cluster fails,,100% down. Restored from a backup in 1.6 h
     - 3-year TCO by tier,Control plane,USD,39192
     - 3-year TCO by tier,Platform workers,USD,29343
     - 3-year TCO by tier,Hosted control planes,USD,2231384
-    - Payments,Monthly,USD,46569
+    - Payments,Monthly,USD,50332
     - Payments,"Cash, Dec 2026",USD,50332
     - Payments,"Cash, 2027",USD,643758
     - Payments,"Cash, 2028",USD,768954
     - Payments,"Cash, Jan–Nov 2029",USD,836875
     - Hardware,Management clusters,,1
-    - Hardware,vCPU,,1196
-    - Hardware,RAM (GiB),,4784
-    - Hardware,Disk (GiB),,24000
+    - Hardware,vCPU,,1292
+    - Hardware,RAM (GiB),,5168
+    - Hardware,Disk (GiB),,25848
     - Runway,Can manage,,352 clusters
     - Runway,Next management cluster,,After December 2029
     - Requirements and risks,Meets the requirements,,Yes
