@@ -16,8 +16,7 @@ const fleets = fc.record({
   clusters: fc.integer({min: 5, max: 3_000}),
   workers: fc.integer({min: 3, max: 30}),
   provider: fc.constantFrom("vsphere", "nutanix", "aws", "azure"),
-  managementClusters: fc.constantFrom<"auto" | 1>("auto", 1),
-  sizedFor: fc.constantFrom("first-order", "today")
+  managementClusters: fc.constantFrom<"auto" | 1>("auto", 1)
 });
 
 const pickAnswer = ({summary, bom, purchases}: PlanFile) => ({summary, bom, purchases});
@@ -36,7 +35,7 @@ test("a fleet has the same BOM, costs and gate results however it is given", asy
       return {...pickAnswer(JSON.parse(output)), over};
     };
 
-    const flags = `--provider ${settings.provider} --management-clusters ${settings.managementClusters} --sized-for ${settings.sizedFor}`;
+    const flags = `--provider ${settings.provider} --management-clusters ${settings.managementClusters}`;
     const {over, ...expected} = await run(`--clusters ${clusters} --machines ${machines} ${flags}`);
     const link = `https://example.com/${formatScenarioQuery(scenario, catalog)}`;
     for (const source of [`fleet.csv ${flags}`, "fleet.json", `--scenario ${link}`])
@@ -47,4 +46,10 @@ test("a fleet has the same BOM, costs and gate results however it is given", asy
     expect(over !== "").toBe(!planned.summary.feasible || planned.summary.amortizedMonthlyUsd > COST_LIMIT_USD);
   });
   await fc.assert(property, {numRuns: tries(40, 5), endOnFailure: true});
+});
+
+test("plain flags fail the gate for a fleet that outgrows its one management cluster before the next order", async () => {
+  const command = "plan --clusters 3000 --provider vsphere --management-clusters 1 --fail-on hard";
+  expect((await commandLine(command)).over).toMatch(/^check failed/);
+  expect((await commandLine(`${command} --sized-for today`)).over).toBe("");
 });

@@ -110,8 +110,9 @@ describe("plan()", () => {
       status: "over",
       needs: 2
     });
+    // The first order adds 20% to 140 clusters.
     expect(formatPlanHeadline(planBom({clusters: 140, policyCap: 100, layout: "single"}, catalog), catalog)).toContain(
-      "140 clusters per management cluster vs. a configured maximum of 100"
+      "168 clusters per management cluster vs. a configured maximum of 100"
     );
   });
 });

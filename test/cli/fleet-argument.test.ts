@@ -14,11 +14,11 @@ const readScenario = async (line: string, files: Record<string, string> = texts)
   JSON.parse(await commandOutput(`${line} --format scenario`, files));
 
 describe("a list as the argument", () => {
-  test("is sized for the first order, unlike --classes", async () => {
+  test("is sized for the first order, as with --classes", async () => {
     const output = await commandOutput("bom fleet.csv --format csv", texts);
     expect(output).toBe(await commandOutput("bom --classes fleet.csv --sized-for first-order --format csv", texts));
-    expect((await readScenario("plan --classes fleet.csv")).sizedFor).toBeUndefined();
-    expect((await readScenario("plan fleet.csv --sized-for today")).sizedFor).toBeUndefined();
+    expect(output).toBe(await commandOutput("bom --classes fleet.csv --format csv", texts));
+    expect((await readScenario("plan fleet.csv --sized-for today")).sizedFor).toBe("today");
   });
 
   test.each([
@@ -42,7 +42,7 @@ describe("a list as the argument", () => {
 
   test("works with explain and compare", async () => {
     expect(await commandOutput("explain fleet.csv totals.nodes.plan", texts)).toBe(
-      await commandOutput("explain totals.nodes.plan --classes fleet.csv --sized-for first-order", texts)
+      await commandOutput("explain totals.nodes.plan --classes fleet.csv", texts)
     );
     const {scenarios} = JSON.parse(await commandOutput("compare small.csv fleet.csv --format json", texts));
     expect(scenarios).toMatchObject([{scenario: {clusters: 2}}, {scenario: {clusters: 140}}]);

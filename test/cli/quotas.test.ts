@@ -8,7 +8,7 @@ import {cliFiles} from "../support/cli-files.js";
 import {catalog} from "../support/library.js";
 
 // The fleet has 9 control plane machines with 4 vCPU and 9 workers with 8. Its management cluster runs elsewhere.
-const azureFleet = {provider: "azure", priceBook: "onprem", clusters: 3, machines: 18} as const;
+const azureFleet = {provider: "azure", priceBook: "onprem", clusters: 3, machines: 18, sizedFor: "today"} as const;
 
 describe("quota checks", () => {
   test.each<[ScenarioInput, failure: string, message: RegExp]>([

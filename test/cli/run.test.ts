@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {parseArguments} from "../../src/cli/arguments.js";
-import {simulatePlanRisk} from "../../src/lib/analyses/risk/risk.js";
+import {simulatePlanRisk, toSizedFleet} from "../../src/lib/analyses/risk/risk.js";
 import {fieldKeys, toFlagName} from "../../src/lib/inputs/scenario/fields.js";
 import {modernizeLegacyFlagName} from "../../src/lib/inputs/scenario/flag-names.js";
 import {formatPriceBookCsv} from "../../src/lib/model/cost/custom-price-book.js";
@@ -13,7 +13,8 @@ import {aws as priced} from "../support/priced.js";
 describe("headroom risk", () => {
   test("prints JSON that matches the results of simulatePlanRisk()", async () => {
     const marks = {"input/clusters": {kind: "pert", low: 250, likely: 300, high: 400} as const};
-    const {risk} = simulatePlanRisk({clusters: 300, priceBook: "aws"}, priced, {marks, draws: 300, seed: 9});
+    const fleet = toSizedFleet({clusters: 300, priceBook: "aws"}, priced);
+    const {risk} = simulatePlanRisk(fleet, priced, {marks, draws: 300, seed: 9});
     const result = JSON.parse(
       await commandOutput(
         "risk --clusters 300 --price-book aws --uncertain input/clusters=250~300~400 --draws 300 --seed 9"

@@ -206,11 +206,13 @@ test.each([
 });
 
 describe("the table of management clusters", () => {
-  const row = /mc1\W+Amsterdam\W+Amsterdam and Zurich\W+140\W+\d\d ms/;
+  const matchRow = (clusters: number) =>
+    new RegExp(String.raw`mc1\W+Amsterdam\W+Amsterdam and Zurich\W+${clusters}\W+\d\d ms`);
 
   test.each(["plan", "layouts"])("is in %s", async (command) => {
     const flags = "--clusters 200 --regions Amsterdam:0.6,Sydney:0.3,Zurich:0.1 --hubs Amsterdam,Sydney --format table";
-    expect(await commandOutput(`${command} ${flags}`)).toMatch(row);
+    // The two regions have 140 clusters, and the first order adds 20%.
+    expect(await commandOutput(`${command} ${flags}`)).toMatch(matchRow(168));
   });
 
   test("is in the generated README", () => {
@@ -219,7 +221,9 @@ describe("the table of management clusters", () => {
       hubs: ["Amsterdam", "Sydney"],
       ...inCities({Amsterdam: 0.6, Sydney: 0.3, Zurich: 0.1})
     };
-    expect(generateConfigFiles(pricedContextFor(fleet)).find(({path}) => path === "README.md")?.text).toMatch(row);
+    expect(generateConfigFiles(pricedContextFor(fleet)).find(({path}) => path === "README.md")?.text).toMatch(
+      matchRow(140)
+    );
   });
 });
 

@@ -63,16 +63,16 @@ describe("limiting factor summary", () => {
   });
 
   test("compares a larger count that the user chose with the minimum", () => {
-    // One management cluster would have 6,000 of the 26,000 Machines allowed.
+    // One management cluster would have 6,000 × 1.2 of the 26,000 Machines allowed.
     expect(describeClusterCountReason(planBom({clusters: 300, managementClusters: 2}, catalog), catalog)).toContain(
-      "Just 1 management cluster would run at 23%"
+      "Just 1 management cluster would run at 28%"
     );
   });
 
   test("names the most utilized capacity limit if one management cluster is enough", () => {
-    // The fleet has 1,200 of the 26,000 Machines allowed.
+    // The first order is for 1,200 × 1.2 of the 26,000 Machines allowed.
     expect(describeClusterCountReason(planBom({clusters: 60}, catalog), catalog)).toMatch(
-      /fits on one .* 4.6% of the 26,000 machines tested/
+      /fits on one .* 5.5% of the 26,000 machines tested/
     );
   });
 });

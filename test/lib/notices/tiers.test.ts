@@ -83,9 +83,10 @@ describe("the table of BOM tiers", () => {
     expect(describeHardwareChange(added, onprem)).toBe("2 nodes (frees 32 GiB RAM)");
   });
 
-  test("shows the current clusters per management cluster beside the threshold for dedicated nodes", () => {
+  test("shows the clusters per management cluster beside the threshold for dedicated nodes", () => {
     const input = {clusters: 60, managementClusters: 2, layout: "multi", centraliseMetrics: true} as const;
     const row = summarizeBomTiers(planBom(input, onprem), onprem).find(({id}) => id === "observability");
-    expect(row?.why).toMatch(/per management cluster \(yours have up to 30\)[.]$/);
+    // The first order is for 60 × 1.2 clusters.
+    expect(row?.why).toMatch(/per management cluster \(yours have up to 36\)[.]$/);
   });
 });

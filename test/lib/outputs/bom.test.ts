@@ -45,7 +45,7 @@ describe("BOM CSV", () => {
     const plan = buildPricedPlan({clusters: 60, provider: "metal3"});
     const [row] = parse(formatBomAsCsv(buildBom(plan)));
 
-    expect(row?.Scope).toBe("Required today");
+    expect(row?.Scope).toBe("First order");
     expect(row?.["Runs on"]).toContain(`${plan.provisioned?.orders[0]?.count.plan} new servers in `);
   });
 

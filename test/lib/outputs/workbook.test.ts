@@ -19,7 +19,8 @@ const input = {
   name: "=1+1|2",
   regions: [{name: "=A1", share: 1}],
   currency: {EUR: 0.5},
-  clustersPercent: 80
+  clustersPercent: 80,
+  sizedFor: "today"
 } as const;
 const planned = plan(input, onprem);
 const forecast = forecastGrowth(input, onprem, "2026-12-28");
@@ -56,7 +57,7 @@ describe("the plan workbook", () => {
   });
 
   test("ends the BOM with a Shortfall column only if a chosen pool is too small, as the CSV does", async () => {
-    const small = validateScenario({clusters: 900, horizon: 1, pools: ["platform=2:4x16"]});
+    const small = validateScenario({clusters: 900, horizon: 1, pools: ["platform=2:4x16"], sizedFor: "today"});
     const short = plan(small, onprem);
     const {BOM = []} = await readWorkbook(
       await buildPlanWorkbook(withoutOrder(short), forecastGrowth(small, onprem, "2026-12-28"), LINK)

@@ -24,7 +24,8 @@ const nkp: ScenarioInput = {
   platform: "nkp",
   edition: "ultimate",
   centraliseMetrics: true,
-  hosts: "new"
+  hosts: "new",
+  sizedFor: "today"
 };
 const prices = {licences: {fleetCore: 200, managementCore: 500}, prices: {"onprem/licence-usd-per-core": 350}};
 

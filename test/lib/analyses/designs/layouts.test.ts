@@ -5,6 +5,7 @@ import {findLargestBlastRadius} from "../../../../src/lib/analyses/failure/messa
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {validateScenario} from "../../../../src/lib/inputs/scenario/file.js";
 import {findClusterctlRateLimit} from "../../../../src/lib/model/placement/recovery-time.js";
+import {planBom} from "../../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {catalog} from "../../../support/library.js";
 import {tries} from "../../../support/tries.js";
@@ -63,7 +64,8 @@ describe("the list of layout options", () => {
       regions: numberedRegions(4),
       managementClusters: 2,
       layout: "regional",
-      fleetController: true
+      fleetController: true,
+      sizedFor: "today"
     });
     expect(findLargestBlastRadius(regional?.losses ?? [], "region")).toMatchObject({
       id: "r1",
@@ -89,17 +91,17 @@ describe("the list of layout options", () => {
     );
   });
 
-  test("matches plan() for every layout, with each blast radius between 0% and 100% of the fleet", async () => {
+  test("matches planBom() for every layout, with each blast radius between 0% and 100% of the fleet", async () => {
     await fc.assert(
       fc.property(multiRegionScenario, (input) => {
         const options = listOptions(input);
         expect(options.map(({id}) => id)).toEqual(comparedManagementLayoutIds);
         expect(options.filter(({isCurrent}) => isCurrent)).toHaveLength(1);
-        const current = plan(input, catalog);
+        const current = planBom(input, catalog).ordered;
         for (const option of options) {
           expect(() => validateScenario({...option.input})).not.toThrow();
           expect(option.plan.management.layout).toBe(option.id);
-          expect(option.plan.totals).toEqual(plan(option.input, catalog).totals);
+          expect(option.plan.totals).toEqual(planBom(option.input, catalog).ordered.totals);
           if (option.isCurrent) expect(option.plan.bill).toEqual(current.bill);
           const {losses, fleetRtt} = option;
           const shares = (["management-cluster", "region"] as const).map(

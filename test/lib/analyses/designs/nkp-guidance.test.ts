@@ -16,7 +16,7 @@ describe("the NKP guide's clusters per management cluster", () => {
   });
 
   test("has no cost for a plan that follows it", () => {
-    expect(describeFleet({clusters: 100})).toMatch(/50 to 100\+[^$]*$/);
+    expect(describeFleet({growthPercent: 0, clusters: 100})).toMatch(/50 to 100\+[^$]*$/);
   });
 
   test("is omitted for other platforms", () => {

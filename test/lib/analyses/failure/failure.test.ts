@@ -208,7 +208,8 @@ describe("failure analysis", () => {
   });
 
   test("describes recovery as a failover after losing a management cluster, and as a rebuild after losing a region", () => {
-    const [, manager, region] = analyzeFailures({...twoRegions, layout: "regional"}).rows.map(({message}) => message);
+    const input = {...twoRegions, layout: "regional", sizedFor: "today"} as const;
+    const [, manager, region] = analyzeFailures(input).rows.map(({message}) => message);
     expect(manager).toMatch(/keep running, unmanaged .* Failover requires a backup and more hardware: 7 nodes/);
     expect(region).toMatch(
       /the other 70 remain managed\. The fleet controller cluster also goes down\. .* To manage the rebuilt clusters, the rest of the management plane needs more hardware: 7 /

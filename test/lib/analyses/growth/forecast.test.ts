@@ -124,7 +124,7 @@ describe("growth forecast", () => {
       leadDays: 14,
       purchaseMonths: 4
     } as const;
-    const forecast = forecastGrowth({clusters: 300, basis: "guide", ...input}, catalog, TODAY);
+    const forecast = forecastGrowth({clusters: 300, basis: "guide", sizedFor: "today", ...input}, catalog, TODAY);
     const {tiers} = forecast;
     const coveringPurchase = listReleasedPurchases(forecast).find(({month, lastsTo}) => month <= 21 && lastsTo >= 21);
     expect(coveringPurchase?.added.nodes).toBeGreaterThan(0);
@@ -147,7 +147,7 @@ describe("growth forecast", () => {
     ];
     const input = {mode: "linear", per: "month", clustersNumber: 100, horizon: 8, purchaseMonths: 2} as const;
     const {scaleOuts} = forecastGrowth(
-      {clusters: 1_000, machines: 20_000, regions, basis: "guide", ...input},
+      {clusters: 1_000, machines: 20_000, regions, basis: "guide", sizedFor: "today", ...input},
       catalog,
       TODAY
     );

@@ -22,8 +22,9 @@ const metrics = {
 
 describe("a new metrics bucket", () => {
   test("is billed for the samples written so far", () => {
-    const {months, money} = forecastGrowth(metrics, aws, TODAY);
-    const {cost} = plan(metrics, aws);
+    const fleet = {...metrics, sizedFor: "today"} as const;
+    const {months, money} = forecastGrowth(fleet, aws, TODAY);
+    const {cost} = plan(fleet, aws);
     const full = sum(cost?.lines ?? [], ({item, month}) => (item === "object/capacity" ? month.plan : 0));
     const billedShare = (month: number) => 1 - (Number(cost?.month.plan) - Number(months[month]?.cost?.plan)) / full;
 

@@ -14,7 +14,8 @@ describe("an approval that enlarges a locked pool", () => {
     provider: "vsphere",
     centraliseMetrics: true,
     basis: "larger",
-    horizon: 6
+    horizon: 6,
+    sizedFor: "today"
   };
   const catalog = getCatalog(fleet);
   const listOrders = (input: ScenarioInput): number[][] =>

@@ -165,7 +165,7 @@ describe("cost reports", () => {
   });
 
   test("mention reserving host capacity for growth only if it exceeds today's requirement", () => {
-    expect(describeHardwareToReserveNow(forecast(largeFleet))).toBeDefined();
-    expect(describeHardwareToReserveNow(forecast(steadyFleet))).toBeUndefined();
+    expect(describeHardwareToReserveNow(forecast({...largeFleet, sizedFor: "today"}))).toBeDefined();
+    expect(describeHardwareToReserveNow(forecast({...steadyFleet, sizedFor: "today"}))).toBeUndefined();
   });
 });

@@ -79,7 +79,7 @@ describe("the Web Worker's query service", () => {
   });
 
   test("answers overview and forecast queries with structured-cloneable data", async () => {
-    const input = {clusters: 300, to: 600, by: "2028-12-01"};
+    const input = {clusters: 300, to: 600, by: "2028-12-01", sizedFor: "today"} as const;
     const today = "2026-12-23";
     const answer = await createService().answer({...setting, input, name: "details"});
     const forecast = await createService().answer({...setting, input, name: "forecast"});

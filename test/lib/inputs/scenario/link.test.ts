@@ -106,12 +106,14 @@ describe("scenario share links", () => {
       vmSizes: ["any"],
       components: {"nkp-autoscaler": 0},
       capiVersion: "v1.13",
-      lookahead: "none"
+      lookahead: "none",
+      sizedFor: "today"
     });
     expect(stored("?clusters=60&provider=azure&v=4"), "no servers to buy").toEqual({
       clusters: 60,
       provider: "azure",
-      lookahead: "none"
+      lookahead: "none",
+      sizedFor: "today"
     });
     expect(stored("?provider=metal3&v=6")).toEqual({
       provider: "metal3",

@@ -60,7 +60,7 @@ test("the search finds a setting by its label, an option or a field that shares 
 describe("a new plan", () => {
   test("keeps the user's changes, but not hardware that was chosen for the example", () => {
     const changed: ScenarioInput = {...example, currency: {EUR: 0.9}, pools: ["control-plane=5:8x32"], basis: "guide"};
-    expect(createNewPlanInput(changed, example)).toEqual({currency: {EUR: 0.9}, sizedFor: "first-order"});
+    expect(createNewPlanInput(changed, example)).toEqual({currency: {EUR: 0.9}});
   });
 
   test("keeps region names when their number changes", () => {

@@ -54,7 +54,12 @@ describe("a handwritten scenario", () => {
   test("can also be a link", () => {
     const {input, problems} = parseScenarioQuery("?provider=eks&centralizeMetrics=true&v=15", catalog);
     expect([input, problems]).toEqual([
-      {...eks, centraliseMetrics: true, overrides: {"rule/trim-metrics": 0, "rule/alert-metrics": 0}},
+      {
+        ...eks,
+        centraliseMetrics: true,
+        sizedFor: "today",
+        overrides: {"rule/trim-metrics": 0, "rule/alert-metrics": 0}
+      },
       []
     ]);
   });

@@ -97,7 +97,8 @@ describe("HyperShift's requests", () => {
 });
 
 test("clusters of two machines have one control plane machine and one worker, as the table shows", () => {
-  const [demand] = plan({clusters: 100, machines: 200}, {details: true}).demand?.managementClusters ?? [];
+  const fleet = {clusters: 100, machines: 200, sizedFor: "today"} as const;
+  const [demand] = plan(fleet, {details: true}).demand?.managementClusters ?? [];
   expect(demand).toMatchObject({controlPlaneMachines: 100, workers: 100, machineDeployments: 100});
 });
 

@@ -195,7 +195,11 @@ describe("a hybrid plan", () => {
   });
 
   test.each(["existing", "new"] as const)("pays for %s hosts and cloud commitments in one forecast", (hosts) => {
-    const forecast = forecastGrowth({...hybrid, hosts, commitment: "1yr", horizon: 14}, catalog, TODAY);
+    const forecast = forecastGrowth(
+      {...hybrid, hosts, commitment: "1yr", horizon: 14, sizedFor: "today"},
+      catalog,
+      TODAY
+    );
     const {cost} = forecast.current;
     expect(forecast.money?.eachMonth).toBeCloseTo(cost?.eachMonth.plan ?? 0, 1);
 
