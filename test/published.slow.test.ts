@@ -20,11 +20,14 @@ const classes = [
   {name: "factories", clusters: 20, controlPlaneMachines: 3, workers: 40, machineDeployments: 4}
 ] as const;
 
-/** Each scenario takes a different path through the model. */
+/**
+ * Each scenario takes a different path through the model. Those that pay for traffic are sized for today, because the
+ * independent calculation does not average usage over a purchase period.
+ */
 const scenarios: Readonly<Record<string, ScenarioInput>> = {
   "one cluster": {clusters: 1, machines: 3},
   "the default fleet": {},
-  "300 clusters, reserved for a year on AWS": {clusters: 300, priceBook: "aws", commitment: "1yr"},
+  "300 clusters, reserved for a year on AWS": {clusters: 300, priceBook: "aws", commitment: "1yr", sizedFor: "today"},
   "two regions, each with its management cluster": {
     clusters: 140,
     machines: 3_100,
@@ -33,7 +36,7 @@ const scenarios: Readonly<Record<string, ScenarioInput>> = {
   },
   "as the guide sizes it": {clusters: 300, basis: "guide"},
   "two classes of clusters on Azure": {classes, provider: "azure", priceBook: "azure"},
-  "1,000 clusters of one machine on Google Cloud": {clusters: 1_000, machines: 1_000, priceBook: "gcp"}
+  "1,000 clusters of one machine on Google Cloud": {clusters: 1_000, machines: 1_000, priceBook: "gcp", sizedFor: "today"}
 };
 
 const currentVectors = Object.entries(scenarios).map(([name, scenario]) => buildVector(name, scenario));

@@ -13,8 +13,9 @@ describe("headroom config", () => {
   test("writes the generated files to --out and ends with the next step", async () => {
     const calls: [string, readonly ConfigFile[], boolean][] = [];
     const write: CliEnvironment["write"] = (...call) => void calls.push(call);
-    const {output, over} = await headroom("config --out here --clusters 300 --etcd-version v3.5 --force", {write});
-    const context = pricedContextFor({clusters: 300}, {etcd: "v3.5", provider: "v1.9"});
+    const flags = "--clusters 300 --sized-for today --etcd-version v3.5 --force";
+    const {output, over} = await headroom(`config --out here ${flags}`, {write});
+    const context = pricedContextFor({clusters: 300, sizedFor: "today"}, {etcd: "v3.5", provider: "v1.9"});
     const files = generateConfigFiles(context);
     const [readme, ...rest] = files;
     expect(calls).toEqual([["here", [readme, expect.objectContaining({path: "values.sh"}), ...rest], true]]);

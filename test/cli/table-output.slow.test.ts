@@ -67,7 +67,7 @@ describe("plan --format table", () => {
   test("totals the purchased instance sizes, not the required sizes", async () => {
     const flags = "--clusters 600 --provider aws --horizon 1";
     const {bought, totals} = reopenPlanJson(await commandOutput(`plan ${flags}`));
-    const [, row = ""] = /^Required today(.*)$/m.exec(await commandOutput(`plan --format table ${flags}`)) ?? [];
+    const [, row = ""] = /^First order(.*)$/m.exec(await commandOutput(`plan --format table ${flags}`)) ?? [];
     const {instances, vcpu, memoryGiB} = bought?.totals ?? expect.fail("The plan has no prices");
 
     expect(memoryGiB.plan).toBeGreaterThan(totals.memoryGiB.plan);
@@ -79,7 +79,7 @@ describe("plan --format table", () => {
 
 describe("hardware labels in reports", () => {
   test.each(["plan", "grow"])("%s labels the hardware required today and the hardware to reserve", async (command) => {
-    const text = await commandOutput(`${command} --format table --clusters 300 --to 1500 --by 2029-12`);
+    const text = await commandOutput(`${command} --format table --clusters 300 --to 1500 --by 2029-12 --sized-for today`);
     expect(text).toMatch(/^Required today.*\nFirst order \(covers growth to \w+ \d{4}\): \d+ vCPU/m);
   });
 });

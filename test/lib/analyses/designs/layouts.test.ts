@@ -6,7 +6,6 @@ import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js"
 import {validateScenario} from "../../../../src/lib/inputs/scenario/file.js";
 import {findClusterctlRateLimit} from "../../../../src/lib/model/placement/recovery-time.js";
 import {planBom} from "../../../../src/lib/model/plan/bom-plan.js";
-import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {catalog} from "../../../support/library.js";
 import {tries} from "../../../support/tries.js";
 import {multiRegionScenario, numberedRegions} from "./fleets.js";
