@@ -200,7 +200,7 @@ describe("a reimport", () => {
     async (flags) => {
       const {output, said} = await commandLine(`grow ${flags} --format json`, texts);
       // Frankfurt grows to 300, and Dublin's 400 grow 20% a year for three years.
-      expect(JSON.parse(output).months.at(-1).clusters).toBe(300 + Math.round(400 * 1.2 ** 3));
+      expect(JSON.parse(output).forecast.at(-1).clusters).toBe(300 + Math.round(400 * 1.2 ** 3));
       expect(said.join()).not.toMatch(/place-by-load|shrink/);
     }
   );
@@ -234,12 +234,15 @@ describe("a reimport", () => {
     expect(second.input.fleetColumns).toBe("Nodes=machinesInRow");
   });
 
-  test("by --classes keeps a saved plan's regions, although the list has sites", async () => {
+  test("by --classes takes the list's regions, unless --regions names the plan's", async () => {
     const files = {
       "a.csv": lines("Cluster,Site,Nodes|a,x,5|b,x,5|c,y,5"),
       "plan.json": '{"provider": "vsphere", "regions": ["us", "eu"]}'
     };
-    expect((await planAgain("plan --scenario plan.json --classes a.csv", files)).input.regions).toEqual(["us", "eu"]);
+    expect((await planAgain("plan --scenario plan.json --classes a.csv", files)).input.regions).toEqual(["x", "y"]);
+    expect((await planAgain("plan --scenario plan.json --classes a.csv --regions us,eu", files)).input.regions).toEqual(
+      ["us", "eu"]
+    );
   });
 
   test("of an exported table without regional rows has the same rows and shares", async () => {
