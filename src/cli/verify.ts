@@ -81,7 +81,7 @@ export async function runVerifyCommand(call: CliInvocation): Promise<PartialComm
     command.madeBy === undefined
       ? undefined
       : await readScenarioFromFile(command.madeBy, `${formatFlagName("madeBy")} ${command.madeBy}`, call);
-  const baseline = saved && planBom(saved, await call.loadPricedCatalog(saved)).ordered;
+  const baseline = saved && planBom(saved, await call.loadPricedCatalog(saved));
   const {limits} = measured;
   const isDetected =
     measurements.snapshot !== undefined ||

@@ -9,8 +9,9 @@ import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {metricKeysMeasurableWithoutPrometheus} from "../lib/inputs/catalog/vocabulary.js";
 import {formatFieldForDisplay} from "../lib/inputs/scenario/link.js";
 import {findNumericPerformanceTarget} from "../lib/model/demand/targets.js";
+import type {BomPlan} from "../lib/model/plan/bom-plan.js";
 import {findLargestManagementClusterDemand} from "../lib/model/plan/hardware.js";
-import {type Plan, plan} from "../lib/model/plan/plan.js";
+import {plan} from "../lib/model/plan/plan.js";
 import {compareMeasurementsWithPlan} from "./health-check/compare.js";
 import {listPlannedNodeGroups} from "./health-check/limits.js";
 import {
@@ -27,7 +28,7 @@ import {getClusterReviewParameter} from "./observed-growth.js";
  */
 export function describeDriftFromDeployedPlan(
   snapshot: ManagementClusterSnapshot,
-  baseline: Plan,
+  {today, ordered: baseline}: BomPlan,
   catalog: Catalog,
   tables: HealthCheckDefinitions
 ): string[] {
@@ -51,8 +52,12 @@ export function describeDriftFromDeployedPlan(
       params
     );
   };
+
+  // A first order expects any fleet from the initial one to the one that it is sized for.
+  const initialClusters = findLargestManagementClusterDemand(today)?.clusters ?? 0;
+  const expectedClusters = Math.min(clusters, Math.max(initialClusters, actualClusters));
   const fleet = [
-    describeDeviation("clusters", actualClusters, clusters),
+    describeDeviation("clusters", actualClusters, expectedClusters),
     describeDeviation("machines", actualMachines / actualClusters, machines / clusters)
   ];
 

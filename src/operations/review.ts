@@ -23,6 +23,7 @@ import {
 } from "../lib/model/base/forecast-dates.js";
 import type {EvaluatedCapacityLimit} from "../lib/model/base/limits.js";
 import {listExistingNodeGroups} from "../lib/model/nodes/existing-nodes.js";
+import type {BomPlan} from "../lib/model/plan/bom-plan.js";
 import type {Plan} from "../lib/model/plan/plan.js";
 import {listNotices} from "../lib/notices/plan-notices.js";
 import {findDeprecatedCapiContractInUse} from "../lib/notices/version-notices.js";
@@ -53,7 +54,7 @@ interface ReviewContext {
   /** The plan's capacity limits, evaluated with the usage in the newest snapshot. */
   readonly limits?: readonly EvaluatedCapacityLimit[] | undefined;
   /** The baseline plan that the cluster was deployed from. */
-  readonly baseline?: Plan | undefined;
+  readonly baseline?: BomPlan | undefined;
 }
 
 /** A recommended action with its due date. */

@@ -225,9 +225,19 @@ describe("verify --cluster", () => {
     const saved = {clusters: 100, machines: 2_200, platform: "flux", capiVersion: "v1.13"};
     const {differences} = await runReview(snapshots, " --baseline plan.json", saved);
     expect(differences.filter((sentence) => !/Likely cause|probably/.test(sentence))).toEqual([]);
+    // The first order covers 20% growth.
     expect(differences.join("\n")).toMatch(
-      /^The management cluster has 140 workload clusters; the plan has 100.*\nThe platform is .*Argo CD.*Flux.*\nThe Cluster API version is v1.12; the plan has v1.13[\s\S]*The etcd quota is 2 GiB; the plan has 8 GiB.*\n.*size measured 1,900 MB.*needs defragmentation/
+      /^The management cluster has 140 workload clusters; the plan has 120.*\nThe platform is .*Argo CD.*Flux.*\nThe Cluster API version is v1.12; the plan has v1.13[\s\S]*The etcd quota is 2 GiB; the plan has 8 GiB.*\n.*size measured 1,900 MB.*needs defragmentation/
     );
+  });
+
+  test.each([
+    [120, undefined],
+    [140, undefined],
+    [200, "the plan has 200"]
+  ])("compares 140 clusters with the growth that a baseline of %i covers", async (clusters, expected) => {
+    const {differences} = await runReview([snapshotOn(day(12), 140)], " --baseline plan.json", {clusters});
+    expect(differences.join("\n").match(/(?<=140 workload clusters; )the plan has \d+/)?.[0]).toBe(expected);
   });
 
   test("reports no differences for a cluster that matches the baseline plan (--baseline)", async () => {

@@ -109,6 +109,6 @@ async function reviewSnapshots(
     tables: {...tables.flags, ...tables.verify},
     today: getTodayIsoDate(),
     limits: results.measured?.limits,
-    baseline: original?.plan
+    baseline: original?.bomPlan
   });
 }
