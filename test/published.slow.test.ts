@@ -36,7 +36,12 @@ const scenarios: Readonly<Record<string, ScenarioInput>> = {
   },
   "as the guide sizes it": {clusters: 300, basis: "guide"},
   "two classes of clusters on Azure": {classes, provider: "azure", priceBook: "azure"},
-  "1,000 clusters of one machine on Google Cloud": {clusters: 1_000, machines: 1_000, priceBook: "gcp", sizedFor: "today"}
+  "1,000 clusters of one machine on Google Cloud": {
+    clusters: 1_000,
+    machines: 1_000,
+    priceBook: "gcp",
+    sizedFor: "today"
+  }
 };
 
 const currentVectors = Object.entries(scenarios).map(([name, scenario]) => buildVector(name, scenario));

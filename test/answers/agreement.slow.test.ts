@@ -10,7 +10,7 @@ import type {PriceBookId} from "../../src/lib/inputs/catalog/price-books.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {resolvePriceBookId} from "../../src/lib/inputs/scenario/scenario.js";
 import {resolveForecastInputs} from "../../src/lib/model/fleet/projection.js";
-import {withoutOrder} from "../../src/lib/model/plan/bom-plan.js";
+import {planBom, withoutOrder} from "../../src/lib/model/plan/bom-plan.js";
 import {getPlanHardwareTotals} from "../../src/lib/model/plan/hardware.js";
 import {plan} from "../../src/lib/model/plan/plan.js";
 import {describePlanCost, formatPlanHeadline} from "../../src/lib/notices/headline.js";
@@ -128,9 +128,9 @@ describe("consistency between outputs", () => {
     expect(withPods.length).toBeGreaterThan(0);
   });
 
-  test("shows the same totals and cost as plan() for the selected layout in the layout comparison", () => {
+  test("shows the same totals and cost as planBom() for the selected layout in the layout comparison", () => {
     for (const {input} of scenarioPresets) {
-      const planned = plan(input, books.onprem);
+      const planned = planBom(input, books.onprem).ordered;
       const {totals, cost} = planAllLayouts(input, books.onprem).find(({isCurrent}) => isCurrent)?.plan ?? {};
       expect([totals, cost?.month]).toEqual([planned.totals, planned.cost?.month]);
     }
@@ -139,15 +139,16 @@ describe("consistency between outputs", () => {
   test("states the same cost, hardware and blast radius in text reports as in the plan", () => {
     for (const {input} of scenarioPresets) {
       const catalog = books.aws;
-      const planned = plan({...input, priceBook: "aws"}, catalog);
+      const bomPlan = planBom({...input, priceBook: "aws"}, catalog);
+      const planned = bomPlan.ordered;
       const usd = formatUsd(planned.cost?.eachMonth.plan ?? Number.NaN);
       const {outlook} = measureColumn(forecastGrowth({...input, priceBook: "aws"}, catalog, TODAY), "");
-      const unwrapped = formatPlanReport(withoutOrder(planned), catalog).replaceAll("\n", " ");
+      const unwrapped = formatPlanReport(bomPlan, catalog).replaceAll("\n", " ");
       expect(describePlanCost(planned, catalog)).toContain(`${usd}/month`);
       expect(unwrapped).toContain(`${usd}/month`);
-      expect(unwrapped).toContain(describeManagementClusterCount(withoutOrder(planned)));
-      expect(unwrapped).toMatch(new RegExp(`Required today +${planned.provisioned?.totals.instances.plan} `));
-      expect(formatPlanHeadline(withoutOrder(planned), catalog)).toContain(
+      expect(unwrapped).toContain(describeManagementClusterCount(bomPlan));
+      expect(unwrapped).toMatch(new RegExp(`First order +${planned.provisioned?.totals.instances.plan} `));
+      expect(formatPlanHeadline(bomPlan, catalog)).toContain(
         formatNumber(planned.provisioned?.orders[0]?.count.plan ?? Number.NaN)
       );
       const {unmanaged} = analyzeZoneClusterAndRegionOutages(planned, catalog).rows[1] ?? {};

@@ -15,7 +15,7 @@ describe("a saved fleet with 30 machines per cluster", () => {
     ["", 21_000]
   ])("with %j has %d machines", async (flags, machines) => {
     const {output, said} = await commandLine(
-      `explain scenario.machines --format json --scenario fleet.json ${flags}`,
+      `explain scenario.machines --format json --scenario fleet.json --sized-for today ${flags}`,
       files
     );
     expect(JSON.parse(output).value).toBe(machines);

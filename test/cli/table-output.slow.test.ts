@@ -79,7 +79,9 @@ describe("plan --format table", () => {
 
 describe("hardware labels in reports", () => {
   test.each(["plan", "grow"])("%s labels the hardware required today and the hardware to reserve", async (command) => {
-    const text = await commandOutput(`${command} --format table --clusters 300 --to 1500 --by 2029-12 --sized-for today`);
+    const text = await commandOutput(
+      `${command} --format table --clusters 300 --to 1500 --by 2029-12 --sized-for today`
+    );
     expect(text).toMatch(/^Required today.*\nFirst order \(covers growth to \w+ \d{4}\): \d+ vCPU/m);
   });
 });

@@ -55,6 +55,10 @@ const plans = readPlans("0.10.0");
 /** Flags alone describe a new plan. These ones restore the placement and the limit on Machines of release 0.10.0. */
 const FORMER_FLAGS = "--placement balanced --set tested/machine=20000";
 
+/** Also restores that release's sizing for today's fleet, unless the flags ask for the first order. */
+const withFormerFlags = (flags: string): string =>
+  `${flags} ${FORMER_FLAGS}${flags.includes("--sized-for") ? "" : " --sized-for today"}`;
+
 // These anchors turn the world inside out: the slowest route becomes the fastest.
 const {catalog: reversed} = await loadCatalog((file) =>
   file === "layouts/anchor-rtts.csv"
@@ -107,7 +111,7 @@ describe("a plan from release 0.10.0", () => {
   });
 
   test.each(plans)("keeps them with its flags and the former placement and limit: $flags", async ({flags, regions}) => {
-    const {output} = await commandLine(`plan ${flags} ${FORMER_FLAGS} --format json`, {}, files);
+    const {output} = await commandLine(`plan ${withFormerFlags(flags)} --format json`, {}, files);
     const kept: readonly {name: string; managementClusters: number; managedFrom: string}[] =
       listRegionsAcrossEnvironments(reopenPlanJson(output).management);
     expect(kept.map(({name, managementClusters, managedFrom}) => [name, managementClusters, managedFrom])).toEqual(
@@ -218,9 +222,11 @@ describe("a configuration folder from release 0.10.0", () => {
 
   test.each(plans)("moves no cluster when it is generated from the same flags: $flags", async (saved) => {
     const once = await regenerate(saved.flags, toFolder(saved));
-    const balanced = await regenerate(`${saved.flags} ${FORMER_FLAGS}`, new Map());
+    const balanced = await regenerate(withFormerFlags(saved.flags), new Map());
     expect(listHubs(once)?.length).toBeGreaterThan(0);
-    expect(listHubs(once)).toEqual(listHubs(balanced));
+    // The same flags now size for a larger fleet, so only the hubs and their regions are compared.
+    const listAssignments = (folder: typeof once) => listHubs(folder)?.map((row) => row.split("|", 4));
+    expect(listAssignments(once)).toEqual(listAssignments(balanced));
     expect(listHubs(await regenerate(saved.flags, once))).toEqual(listHubs(once));
   });
 

@@ -60,7 +60,8 @@ describe("a Hetzner plan whose metrics would fit on the servers' disks", () => {
     managementClusters: 2,
     edition: "ultimate",
     basis: "guide",
-    rttMs: 0
+    rttMs: 0,
+    sizedFor: "today"
   };
 
   test("pays for the volumes that its pods claim", () => {
@@ -179,7 +180,7 @@ describe("the purchase order export", () => {
   const outgrowing = {...metal, clusters: 1_800, to: 12_000, by: "2030-01-01"} as const;
 
   test("adds servers to the first purchase order if growth requires them within the delivery lead time", () => {
-    const order = forecastOrder(outgrowing, 36);
+    const order = forecastOrder({...outgrowing, sizedFor: "today"}, 36);
     const {
       plan: {cost},
       money

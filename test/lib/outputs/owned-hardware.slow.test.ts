@@ -28,7 +28,7 @@ const texts = cliFiles().loadOperationsTables().orders;
 const forecast = (input: ScenarioInput): GrowthForecast => forecastGrowth(input, getCatalog(input), "2026-12-29");
 const approve = (input: ScenarioInput): ScenarioInput => ({...input, ...approvePlan(forecast(input))});
 
-const fleet = {clusters: 250, centraliseMetrics: true, horizon: 18} as const;
+const fleet = {clusters: 250, centraliseMetrics: true, horizon: 18, sizedFor: "today"} as const;
 const newServers: ScenarioInput = {...fleet, hosts: "new"};
 const regions = [
   {name: "a", share: 0.5},

@@ -174,6 +174,7 @@ describe("1,200 clusters in three regions of AWS", () => {
     regions,
     lookahead: "first-period",
     placement: "balanced",
+    sizedFor: "today",
     ...fixedMachineLimit
   };
   const comparison = compare(input);

@@ -338,7 +338,8 @@ describe("remaining capacity and scheduled purchases", () => {
       provider: "metal3",
       centraliseMetrics: true,
       serverSize: "32-cores",
-      startsOnDelivery: false
+      startsOnDelivery: false,
+      sizedFor: "today"
     });
     const {rows} = forecastRemainingCapacity(forecast);
     expect(rows[0]?.clusters).toBeGreaterThanOrEqual(Number(forecast.months[11]?.fleet.clusters));

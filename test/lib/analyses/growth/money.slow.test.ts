@@ -93,7 +93,8 @@ describe("cost summary", () => {
 
   test("shows the same upfront, monthly and TCO amounts in the CSVs, the memo and the terminal", async () => {
     const inCents = (usd: unknown) => Math.round(100 * Number(usd ?? 0));
-    for (const input of [...fleets, ...(await fc.sample(scenario, {numRuns: tries(12, 2), seed: 48}))]) {
+    for (const fleet of [...fleets, ...(await fc.sample(scenario, {numRuns: tries(12, 2), seed: 48}))]) {
+      const input = {...fleet, sizedFor: "today"} as const;
       const priced = getCatalog(input);
       const planned = plan({...input, horizon: 14}, priced);
       const decisionMemo = buildDecisionMemo(withoutOrder(planned), priced, TODAY);

@@ -4,10 +4,7 @@ import {join} from "node:path";
 import {DuckDBInstance} from "@duckdb/node-api";
 import {afterAll, beforeAll, describe, expect, test} from "vitest";
 import {countSweepScenarios, getSweepScenario} from "../../../../src/lib/analyses/sweep/grid.js";
-import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";
-import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {catalog} from "../../../support/library.js";
-import {books, buildTestGrid, renderSweep} from "./grids.js";
+import {buildTestGrid, planSeparately, renderSweep} from "./grids.js";
 
 const grid = buildTestGrid({clusters: "1..5000/log12", "regions-count": "1..3", priceBook: "onprem,aws,gcp,azure"});
 const directory = mkdtempSync(join(tmpdir(), "headroom-duckdb-"));
@@ -35,9 +32,7 @@ async function query(sql: string): Promise<unknown[]> {
 /** Plans each scenario separately and returns the total monthly cost in whole cents. */
 function sumPlanCents(): bigint {
   return Array.from({length: countSweepScenarios(grid)}, (_, index) => {
-    const input = getSweepScenario(grid, index);
-    const prices = books.get(resolvePriceBookId(input));
-    const month = plan(input, {...catalog, ...(prices && {prices})}).cost?.month;
+    const month = planSeparately(getSweepScenario(grid, index)).cost?.month;
     return BigInt(Math.round((month?.plan ?? Number.NaN) * 100));
   }).reduce((sum, cents) => sum + cents, 0n);
 }

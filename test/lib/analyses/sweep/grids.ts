@@ -15,6 +15,9 @@ import {
   UNSHARDED_SWEEP
 } from "../../../../src/lib/analyses/sweep/rows.js";
 import type {FieldKey, ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";
+import {planBom} from "../../../../src/lib/model/plan/bom-plan.js";
+import type {Plan} from "../../../../src/lib/model/plan/plan.js";
 import {catalog} from "../../../support/library.js";
 import {aws, azure, gcp, onprem} from "../../../support/price-books.js";
 
@@ -28,6 +31,12 @@ export function buildTestGrid(axes: AxisTexts, fixed: ScenarioInput = {}): Sweep
     name === REGION_COUNT_CLI_FLAG ? parseRegionCountAxis(text) : parseSweepAxis(name as FieldKey, text)
   );
   return createSweepGrid(parsedAxes, fixed);
+}
+
+/** Plans the BOM of one scenario, without a sweep. */
+export function planSeparately(input: ScenarioInput): Plan {
+  const prices = books.get(resolvePriceBookId(input));
+  return planBom(input, {...catalog, ...(prices && {prices})}).ordered;
 }
 
 /** Returns the complete output of a sweep, using the built-in catalog and price books. */

@@ -2,10 +2,8 @@ import {csvParse} from "d3";
 import {describe, expect, test} from "vitest";
 import {countSweepScenarios, getSweepScenario} from "../../../../src/lib/analyses/sweep/grid.js";
 import {createSweepPlanner, getShardIndexRange, parseSweepShard} from "../../../../src/lib/analyses/sweep/rows.js";
-import {completeScenario, resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";
-import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {catalog} from "../../../support/library.js";
-import {books, buildTestGrid, renderSweep} from "./grids.js";
+import {books, buildTestGrid, planSeparately, renderSweep} from "./grids.js";
 
 describe("sweep sharding", () => {
   test("parses i/n with shards numbered from 1", () => {
@@ -61,7 +59,7 @@ describe("sweep output", () => {
     expect(threeRegions).toMatchObject({tier: "xl", planned_layout: "regional", planned_management_clusters: "3"});
   });
 
-  test("matches plan() for every row in CSV and NDJSON", () => {
+  test("matches planBom() for every row in CSV and NDJSON", () => {
     const grid = buildTestGrid({
       clusters: "20..3000/log4",
       "regions-count": "1,3",
@@ -74,8 +72,7 @@ describe("sweep output", () => {
     expect([csv.length, json.length]).toEqual([96, 96]);
     for (const [rowIndex, row] of json.entries()) {
       const input = getSweepScenario(grid, rowIndex);
-      const prices = books.get(completeScenario(input, catalog).priceBook);
-      const {tier, management, totals, cost, limits, needed} = plan(input, {...catalog, ...(prices && {prices})});
+      const {tier, management, totals, cost, limits, needed} = planSeparately(input);
       expect(row).toMatchObject({
         row: rowIndex + 1,
         clusters: input.clusters,
@@ -118,8 +115,7 @@ describe("sweep output", () => {
     const planScenario = createSweepPlanner(catalog, books, "2026-11-22");
     for (let rowIndex = 0; rowIndex < countSweepScenarios(grid); rowIndex++) {
       const input = getSweepScenario(grid, rowIndex);
-      const prices = books.get(resolvePriceBookId(input));
-      expect(planScenario(input).ordered).toEqual(plan(input, {...catalog, ...(prices && {prices})}));
+      expect(planScenario(input).ordered).toEqual(planSeparately(input));
     }
   });
 

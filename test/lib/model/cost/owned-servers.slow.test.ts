@@ -84,7 +84,7 @@ test("a plan from 0.4.0 keeps its list of hosts, and still buys its own servers"
 });
 
 test("the BOM rows that are required today add up to the plan's upfront cost", () => {
-  const {current} = forecast({serverSize: "16-cores"});
+  const {current} = forecast({serverSize: "16-cores", sizedFor: "today"});
   const rows = readTableCsv(buildBomTable(addServers(current, 1, 10_000), "2026-12-30"));
   const sumUpfront = (isForGrowth: boolean) =>
     sum(rows, (row) => (row.Component?.includes("for growth") === isForGrowth ? Number(row["Upfront (USD)"]) : 0));
