@@ -2,7 +2,7 @@
 
 import {formatCount} from "../../lib/common/text/format.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
-import {newPlanSettings, type ScaleTierPreset} from "../../lib/inputs/scenario/scale-tiers.js";
+import type {ScaleTierPreset} from "../../lib/inputs/scenario/scale-tiers.js";
 import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
 import {findScaleTier} from "../../lib/model/base/guide.js";
 import {readSitePlan} from "../state/site-plan.js";
@@ -72,7 +72,7 @@ export function followTypedCounts(store: ScenarioStore): TypedCounts {
     if (key === "machines" && !isEnough) return applyAlone();
 
     if (example && leavesScaleTier(example, counts, store)) {
-      startPlan(store, {...newPlanSettings, clusters: example.input.clusters, ...counts}, example);
+      startPlan(store, {clusters: example.input.clusters, ...counts}, example);
       return "";
     }
     // A pause after the first digits of a larger number has started a plan.

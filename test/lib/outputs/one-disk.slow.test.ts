@@ -53,7 +53,7 @@ describe("a disk", () => {
 
   test("has one size on the pages, in the tables, in Excel and in the generated files", async () => {
     const check = async (settings: ScenarioInput) => {
-      const input: ScenarioInput = {...settings, managementClusters: 1, horizon: 12, sizedFor: "first-order"};
+      const input: ScenarioInput = {...settings, managementClusters: 1, horizon: 12};
       const planned = forecast(input);
       const {plan, catalog} = planned;
       const lines = buildBom(plan).lines.filter(({diskGiB}) => diskGiB > 0);
