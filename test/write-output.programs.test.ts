@@ -14,7 +14,7 @@ const commands: readonly (readonly string[])[] = [
   ["plan", "--format=json", "--details", ...fleet],
   ["explain", "totals.vcpu.plan", "--depth=20", ...fleet],
   ["risk", "--draws=100", ...fleet],
-  ["grow", "--horizon=48"],
+  ["grow", "--horizon=120"],
   ["sweep", "--clusters=1..400"],
   ["config", "--format=json", ...fleet]
 ];

@@ -19,6 +19,7 @@ import {plan} from "../../src/lib/model/plan/plan.js";
 import {plan as planWithLibrary} from "../../src/library.js";
 import {fioFile, fioJob} from "../operations/health-check/fio-results.js";
 import {aws} from "../support/priced.js";
+import {isFullRun} from "../support/tries.js";
 import {formatVectorPlan, VECTOR_DATE, vectors, withoutVersion} from "../support/vectors.js";
 import {readHeadline, visit} from "./browser.js";
 import {startCommentServer} from "./comment-server.js";
@@ -113,21 +114,28 @@ describe("the npm package", () => {
     ];
   }
 
-  test("installs a working CLI and library from the tarball or a Git repository", () => {
-    const [source, other] = ["source", "other"].map((name) => join(folder, name)) as [string, string];
-    mkdirSync(source);
-    mkdirSync(other);
-    // The temporary repository includes uncommitted changes.
-    for (const command of ["init --quiet", "add --all", "commit --quiet --message all"])
-      git(".", "--git-dir", join(source, ".git"), "--work-tree", ".", ...command.split(" "));
-    execFileSync("npm", ["install", "--prefer-offline", "--no-audit", "--no-fund", `git+file://${source}`], {
-      cwd: other,
-      stdio: "pipe"
-    });
+  test("installs a working CLI and library from the tarball", () => {
     const {summary} = planWithLibrary({clusters: 300});
-    expect([...totalsIn(empty), ...totalsIn(other)]).toEqual([summary, summary, summary, summary]);
-    expect(readdirSync(join(other, "node_modules/headroom/dist"))).toContain("index.html");
-  }, 900_000);
+    expect(totalsIn(empty)).toEqual([summary, summary]);
+  });
+
+  // This builds the site and the package again, so only a full run does it.
+  if (isFullRun)
+    test("installs a working CLI and library from a Git repository", () => {
+      const [source, other] = ["source", "other"].map((name) => join(folder, name)) as [string, string];
+      mkdirSync(source);
+      mkdirSync(other);
+      // The temporary repository includes uncommitted changes.
+      for (const command of ["init --quiet", "add --all", "commit --quiet --message all"])
+        git(".", "--git-dir", join(source, ".git"), "--work-tree", ".", ...command.split(" "));
+      execFileSync("npm", ["install", "--prefer-offline", "--no-audit", "--no-fund", `git+file://${source}`], {
+        cwd: other,
+        stdio: "pipe"
+      });
+      const {summary} = planWithLibrary({clusters: 300});
+      expect(totalsIn(other)).toEqual([summary, summary]);
+      expect(readdirSync(join(other, "node_modules/headroom/dist"))).toContain("index.html");
+    }, 900_000);
 
   test("provides headroom serve, which serves only the site's files and reports a port that is in use", async () => {
     const server = spawn(command, ["serve", "--port", "0", "--clusters", "140"], {cwd: empty});
