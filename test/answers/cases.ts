@@ -8,6 +8,7 @@ import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {formatScenarioFile} from "../../src/lib/inputs/scenario/file.js";
 import {initialExampleScenario} from "../../src/lib/inputs/scenario/scale-tiers.js";
 import {pickNonDefaultFields} from "../../src/lib/inputs/scenario/scenario.js";
+import {expandShortForms} from "../../src/lib/inputs/scenario/short-forms.js";
 import {addMonths} from "../../src/lib/model/base/forecast-dates.js";
 import {withExplicitStartDate} from "../../src/lib/model/fleet/projection.js";
 import {getCatalog} from "../sizing-properties/fleets.js";
@@ -176,7 +177,7 @@ export function reopenApproved(first: ScenarioInput, date: string, today: string
   return {
     name: `${JSON.stringify(first)}, approved on ${date} and reopened with ${clusters} clusters`,
     today,
-    input: {...settings, clusters, machines: clusters * perCluster},
+    input: {...expandShortForms(settings), clusters, machines: clusters * perCluster},
     written: {...settings, clusters, machinesPerCluster: perCluster},
     saved: {text, flags: ["--clusters", String(clusters)]}
   };
