@@ -79,3 +79,12 @@ describe("a sweep over clusters", () => {
     expect(listMachines({machines: 6_000})).toEqual([6_000, 6_000]);
   });
 });
+
+test("a plan's summary dates a missed budget by the first month that exceeds it", () => {
+  const input = {clusters: 300, provider: "aws", growthPercent: 40, budget: 2_000} as const;
+  const options = {today: "2027-01-08"};
+  const {date = ""} =
+    forecast(input, options).find(({amortizedMonthlyUsd}) => Number(amortizedMonthlyUsd) > 2_000) ?? {};
+  const month = new Date(date).toLocaleDateString("en-US", {month: "long", year: "numeric", timeZone: "UTC"});
+  expect(plan(input, options).summary.problems).toContain(`from ${month}`);
+});

@@ -2,6 +2,7 @@
 
 import {sumBomLines} from "../analyses/bom/groups.js";
 import {assessDesign} from "../analyses/designs/assessment/assess.js";
+import {findForecastMisses} from "../analyses/designs/assessment/requirements.js";
 import {forecastRemainingCapacity} from "../analyses/growth/capacity-table.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {buildOrderBom} from "../analyses/growth/order-bom.js";
@@ -28,10 +29,15 @@ export interface PlanSummary extends SweepRow, TcoColumns {
 export function summarizePlan(forecast: GrowthForecast): PlanSummary {
   const {bomPlan, catalog, growth} = forecast;
   const capacity = forecastRemainingCapacity(forecast, getBomRunway(forecast));
+  const row = toSweepRow(bomPlan);
+  const verdict = toTcoColumns(assessDesign(bomPlan.inputs, catalog, growth.today));
+  // An assessment checks only the peak of each purchase period, but the forecast knows the month.
+  const misses = row.feasible && row.withinLimits && !verdict.meetsRequirements ? findForecastMisses(forecast) : [];
   return {
-    ...toSweepRow(bomPlan),
+    ...row,
     upfrontUsd: sumBomLines(buildOrderBom(forecast, getDisplayCurrency({})).lines).upfront,
-    ...toTcoColumns(assessDesign(bomPlan.inputs, catalog, growth.today)),
+    ...verdict,
+    problems: misses.map(({message}) => message).join(" ") || verdict.problems,
     servers: getPurchasedServerCount(bomPlan.ordered.provisioned)?.plan ?? 0,
     capacityClusters: capacity.enough,
     runwayMonths: findRunwayMonths(forecast) ?? null,
