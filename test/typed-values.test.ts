@@ -1,6 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {ScenarioStore} from "../src/components/state/store.js";
 import {approvePlan} from "../src/lib/analyses/growth/approve.js";
+import {listPendingItems} from "../src/lib/analyses/growth/orders/pending.js";
 import {parseLocalizedNumber} from "../src/lib/common/text/numbers.js";
 import {changeExchangeRate} from "../src/lib/inputs/scenario/exchange-rate.js";
 import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
@@ -13,12 +14,15 @@ import {completeScenario} from "../src/lib/inputs/scenario/scenario.js";
 import {at, forecast} from "./sheet/plans.js";
 import {fleetOf} from "./support/fleet-tables.js";
 import {catalog} from "./support/library.js";
+import {readPurchaseCsv} from "./support/tables.js";
 
 describe("a box", () => {
   test.each([
     ["33,100", "EUR", 33_100],
     ["£21,500", "GBP", 21_500],
     ["CHF\u00a01,250.50", "CHF", 1_250.5],
+    ["22.5k", "machines", 22_500],
+    ["1,0825", "", 1.0825],
     ["12,5", "EUR", 12.5],
     ["12,5%", "%", 12.5],
     ["0,125", "USD/kWh", 0.125]
@@ -26,8 +30,8 @@ describe("a box", () => {
     expect(parseLocalizedNumber(text, {unit, written: "box"})).toEqual({value});
   });
 
-  test("still asks what 33.100 means, and refuses another currency", () => {
-    for (const text of ["33.100", "$33,100"])
+  test("still asks what 33.100 and 47,9000 mean, and refuses another currency", () => {
+    for (const text of ["33.100", "47,9000", "$33,100"])
       expect(parseLocalizedNumber(text, {unit: "EUR", written: "box"})).toHaveProperty("problem");
   });
 });
@@ -121,6 +125,20 @@ test("a target for a quarter or a half year is due in its last month", () => {
   expect(months).toEqual(["2028-12", "2028-03", "2029-06", "2028-10"].map((by) => ({target: 300, by})));
 });
 
+test("a license price that is entered after an approval corrects the schedule and the purchase list alike", () => {
+  const priced = (usd: number): ScenarioInput => ({
+    clusters: 120,
+    provider: "vsphere",
+    hosts: "new",
+    prices: {"onprem/licence-usd-per-core": usd}
+  });
+  const corrected = forecast({...priced(300), ...approvePlan(forecast(priced(200)))});
+  const scheduled = listPendingItems(corrected).find(({kind}) => kind === "license");
+  const listed = readPurchaseCsv(corrected).find(({Item}) => Item === scheduled?.name);
+  const monthly = (Number(scheduled?.quantity) * 300) / 12;
+  expect([scheduled?.monthly, Number(listed?.["Monthly (USD)"])]).toEqual([monthly, monthly]);
+});
+
 describe("the exchange rate", () => {
   const plan: ScenarioInput = {
     clusters: 150,
@@ -136,12 +154,15 @@ describe("the exchange rate", () => {
     const servers = corrected.approved?.order.find(({kind}) => kind === "server");
     expect(Math.round(Number(servers?.upfront) * 0.85)).toBe(21_500 * Number(servers?.quantity));
     expect(forecast(corrected).money?.atStart).toBe(0);
+    const listQuantities = ({approved}: ScenarioInput) =>
+      [...(approved?.order ?? []), ...(approved?.licenses ?? [])].map(({quantity, total}) => [quantity, total]);
+    expect(listQuantities(corrected)).toEqual(listQuantities(approved));
   });
 
   test("is not passed on to another currency", () => {
     const context = {input: plan, scenario: completeScenario(plan, catalog), catalog};
     const edit = (code: string) =>
-      unitPickerFormsBySetting.currency.afterEdit?.([{code, value: "0.75"}], 0, "code", context);
-    expect([edit("JPY"), edit("gbp")]).toEqual([[{code: "JPY", value: ""}], [{code: "gbp", value: "0.75"}]]);
+      unitPickerFormsBySetting.currency.afterEdit?.([{code, value: "0,750"}], 0, "code", context);
+    expect([edit("JPY"), edit("gbp")]).toEqual([[{code: "JPY", value: ""}], [{code: "gbp", value: "0,750"}]]);
   });
 });

@@ -28,7 +28,7 @@ export interface ValidatedTextBox {
 export function createValidatedTextBox(
   field: FieldDefinition,
   apply: (value: unknown) => string,
-  parse = (text: string) => parseFieldText(field, text, "box")
+  parse = (text: string) => parseBoxText(field, text)
 ): ValidatedTextBox {
   const isCount = field.type === "number" && field.integer && field.min >= 0;
   const control = el("input", {
@@ -111,6 +111,13 @@ export function createValidatedTextBox(
     write(current);
   }
   return {control, message, write, reset};
+}
+
+/** The fleet table takes "+20" as a change, so no other box may take it as the count. */
+export function parseBoxText(field: FieldDefinition, text: string): ReturnType<typeof parseFieldText> {
+  return field.type === "number" && field.integer && text.trim().startsWith("+")
+    ? {problem: "must be the new total, without a plus sign"}
+    : parseFieldText(field, text, "box");
 }
 
 function getPlaceholder(field: FieldDefinition): string {

@@ -60,7 +60,7 @@ describe("the node pool table", () => {
     await page.getByRole("button", {name: "Platform workers: choose hardware"}).click();
     const dialog = page.getByRole("dialog");
     await dialog.getByText(/^4 × 8 vCPU/).waitFor();
-    expect(await dialog.getByRole("spinbutton").count()).toBe(0);
+    expect(await dialog.locator(".pool-count, .pool-disk").count()).toBe(0);
 
     await dialog.getByRole("link", {name: /^Edit what you have: Platform workers/}).click();
     expect(await page.getByRole("textbox", {name: "Pool 2: Nodes"}).inputValue()).toBe("4");

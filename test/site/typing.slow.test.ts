@@ -136,6 +136,24 @@ test.each([
   expect(results[0]).toEqual(results[1]);
 });
 
+test("a disk or a count that would be misread is refused", async () => {
+  const {page} = await visit("pages/bill?clusters=120");
+  await openPools(page);
+  const before = settingsInAddress(page);
+  const disk = page.locator(".pool-disk").first();
+  for (const [box, text] of [
+    [disk, "200,5"],
+    [disk, "1 TB"],
+    [page.locator("#field-workload-clusters"), "+20"]
+  ] as const) {
+    await box.selectText();
+    await box.pressSequentially(text);
+    await box.blur();
+    expect(await box.getAttribute("aria-invalid"), text).toBe("true");
+  }
+  expect(settingsInAddress(page)).toEqual(before);
+});
+
 test("Show my plan takes the click that corrects an error", async () => {
   const {page} = await visit("", {example: true});
   await page.getByRole("button", {name: "Plan your fleet"}).first().click();
@@ -150,7 +168,6 @@ describe("a reload keeps", () => {
   test("the rationale that is being typed", async () => {
     const {page} = await visit("pages/memo");
     await page.getByLabel("Rationale").pressSequentially("Agreed");
-    await page.waitForTimeout(3 * TYPING_PAUSE_MS);
     await page.reload();
     await expect.poll(() => page.getByLabel("Rationale").inputValue()).toBe("Agreed");
   });

@@ -39,7 +39,7 @@ export function createFactBox(
       // The nearest valid value would be a fact that the user never stated.
       const parsed = parseFieldText(
         {...money.toRange(field), unit: money.unit.match(/^(?:%|[A-Z]{3}\b)/)?.[0] ?? ""},
-        text,
+        text.replace(input.unit.replace(/^\S*/, ""), ""), // as in "$350 per core per year"
         "box"
       );
       return "problem" in parsed ? {problem: parsed.problem} : parsed;

@@ -20,6 +20,7 @@ import {
 import {describeSuspiciousQuote} from "../../lib/model/cost/price-table.js";
 import {findConfiguration, standardServerParts} from "../../lib/model/cost/server-models.js";
 import {describeServerShortfall} from "../../lib/notices/server-notices.js";
+import {createCountInput, readCount} from "../count-input.js";
 import {el, setText} from "../dom.js";
 import {changeScenario} from "../page-scenario.js";
 import type {ControlChoice} from "../state/kept-values.js";
@@ -40,7 +41,7 @@ export function renderServerInputs(purchase: HardwarePurchase, {plan}: PlanRende
     "span",
     "pool-controls",
     servers.name && el("b", "", servers.name),
-    createCountInput(purchase, plan.scenario, message),
+    createServerCountInput(purchase, plan.scenario, message),
     el("span", {"aria-hidden": "true"}, "×"),
     serverParts.map((part) => createPartSelect(part, purchase, plan.scenario)),
     message,
@@ -57,30 +58,26 @@ export function renderServerPartInputs(purchase: HardwarePurchase, {plan}: PlanR
   );
 }
 
-function createCountInput(
+function createServerCountInput(
   {region, owned, quantity}: HardwarePurchase,
   scenario: Scenario,
   message: HTMLElement
 ): HTMLElement {
   const chosen = findChosenServerCount(scenario.serverCount, region);
-  const input = el("input", {
-    type: "number",
-    inputmode: "numeric",
-    class: `pool-count${chosen ? " chosen" : ""}`,
-    min: "1",
-    max: String(MAX_SERVER_COUNT),
+  const input = Object.assign(createCountInput(`pool-count${chosen ? " chosen" : ""}`), {
     value: String(chosen ?? owned + quantity),
-    "aria-label": `Servers in ${region}`
+    ariaLabel: `Servers in ${region}`
   });
 
   input.onchange = () => {
-    if (!input.checkValidity())
+    const {count: typed, problem} = readCount(input, {min: 1, max: MAX_SERVER_COUNT});
+    if (problem)
       return report(input, message, `Enter a whole number of servers from 1 to ${formatNumber(MAX_SERVER_COUNT)}.`);
 
     // A count for every region becomes one count per region, so that this region can differ or be automatic.
     const counts = new Map(
       scenario.regions.flatMap(({name}) => {
-        const count = name === region ? Number(input.value) : findChosenServerCount(scenario.serverCount, name);
+        const count = name === region ? typed : findChosenServerCount(scenario.serverCount, name);
         return count ? [[name, count] as const] : [];
       })
     );

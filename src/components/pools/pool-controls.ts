@@ -8,6 +8,7 @@ import {formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import type {PoolSettings} from "../../lib/inputs/scenario/pool-choices.js";
 import {isQuorumPool, parsePoolChoice} from "../../lib/inputs/scenario/pool-choices.js";
 import {parseNodeShape} from "../../lib/inputs/scenario/vm-sizes.js";
+import {createCountInput, readCount} from "../count-input.js";
 import type {UpdatablePageSection} from "../dom.js";
 import {el, setText} from "../dom.js";
 import {createErrorMessageElement} from "../text-box.js";
@@ -23,9 +24,9 @@ export interface PoolControlsState {
 }
 
 export function createPoolControls(): UpdatablePageSection<PoolControlsState> {
-  const count = el("input", {type: "number", inputmode: "numeric", class: "pool-count"});
+  const count = createCountInput("pool-count");
   const size = el("select", "pool-size");
-  const disk = el("input", {type: "number", inputmode: "numeric", class: "pool-disk", min: "0", step: "10"});
+  const disk = Object.assign(createCountInput("pool-disk"), {step: "10"});
   const automaticSize = el("option", {value: ""});
   const diskField = el("label", "", disk, el("small", "", "GiB disk"));
   const error = createErrorMessageElement();
@@ -36,17 +37,22 @@ export function createPoolControls(): UpdatablePageSection<PoolControlsState> {
   function submit(input: HTMLInputElement | HTMLSelectElement, key: keyof PoolSettings, text: string): void {
     if (!state) return;
     const parsed = text ? parsePoolChoice(`${state.row.location.pool}=${text}`) : {[key]: undefined};
-    const problem = input.validity.badInput
-      ? "Enter a number."
-      : "problem" in parsed
-        ? `You ${parsed.problem}.`
-        : state.apply({[key]: parsed[key]});
+    report(input, "problem" in parsed ? `You ${parsed.problem}.` : state.apply({[key]: parsed[key]}));
+  }
+
+  function submitNumber(input: HTMLInputElement, key: "count" | "disk", unit = ""): void {
+    const {count: value, problem} = readCount(input, {unit});
+    if (problem) report(input, `The ${key} ${problem}.`);
+    else submit(input, key, value === undefined ? "" : `${value}${unit}`);
+  }
+
+  function report(input: HTMLElement, problem: string): void {
     setText(error, problem);
     input.ariaInvalid = problem ? "true" : null;
   }
-  count.onchange = () => submit(count, "count", count.value);
+  count.onchange = () => submitNumber(count, "count");
   size.onchange = () => submit(size, "size", size.value);
-  disk.onchange = () => submit(disk, "disk", disk.value && `${disk.value}GiB`);
+  disk.onchange = () => submitNumber(disk, "disk", "GiB");
 
   function showSizes({row, options, currency}: PoolControlsState): void {
     const shape = parseNodeShape(row.hardware.size);
@@ -94,7 +100,6 @@ export function createPoolControls(): UpdatablePageSection<PoolControlsState> {
 
     // The arrow keys step from the automatic value, so it is shown as the value instead of as a placeholder.
     Object.assign(count, {
-      min: "1",
       step: isQuorumPool(row.location.pool) && row.hardware.count % 2 ? "2" : "1",
       value: row.hardware.count
     });

@@ -74,6 +74,9 @@ export function createRegionTable(store: ScenarioStore): RegionTable {
       problem = error.message;
     }
     message.textContent = problem && `${problem} The plan is unchanged.`;
+
+    const closed = (input.classes?.length ?? 0) - (store.value.classes?.length ?? 0);
+    if (closed > 0) store.notify(`Removed ${formatCount(closed, "rows")} from the fleet table, with any growth.`, true);
     return !problem;
   };
 

@@ -3,7 +3,6 @@
 import {formatNumber, formatQuantity} from "../../lib/common/text/format.js";
 import {formatFieldLabelWithUnit, getFieldElementId} from "../../lib/inputs/scenario/field-kinds.js";
 import {scenarioFields} from "../../lib/inputs/scenario/fields.js";
-import {parseFieldText} from "../../lib/inputs/scenario/parse.js";
 import {
   createSliderTrack,
   findNearestStop,
@@ -12,7 +11,7 @@ import {
   type SliderTrack
 } from "../../lib/inputs/scenario/slider-stops.js";
 import {el} from "../dom.js";
-import {createValidatedTextBox} from "../text-box.js";
+import {createValidatedTextBox, parseBoxText} from "../text-box.js";
 import {holdSectionsDuringDrag} from "./hold-sections.js";
 import {createStopChart, type StopChart} from "./stop-chart.js";
 
@@ -60,7 +59,7 @@ export function createFleetSizeSlider(key: "clusters" | "machines", options: Sli
 
   const box = createValidatedTextBox(field, (value) => options.onInput(value as number | undefined));
   box.control.addEventListener("change", () => {
-    const parsed = parseFieldText(field, box.control.value, "box");
+    const parsed = parseBoxText(field, box.control.value);
     options.onTyped("value" in parsed ? (parsed.value as number) : undefined);
   });
   box.control.id = getFieldElementId(field);

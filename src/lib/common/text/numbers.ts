@@ -123,9 +123,10 @@ function listPossibleValues(text: string, options: NumberParseOptions): number[]
 
   const {sign, digits, exponent, suffix} = tokens;
   const isPercent = options.percent === true && isUnit(suffix, {unit: "%"});
-  if (suffix.trim() && !isPercent && !isUnit(suffix, options)) return [];
+  const isThousands = options.written === "box" && suffix === "k"; // as on a slider's labels
+  if (suffix.trim() && !isPercent && !isThousands && !isUnit(suffix, options)) return [];
 
-  const power = exponent ? Number(exponent.slice(1)) : 0;
+  const power = (exponent ? Number(exponent.slice(1)) : 0) + (isThousands ? 3 : 0);
   // Scientific notation such as 1.200E+03 never has thousands separators.
   const formatOptions = exponent ? {...options, decimal: findDecimalMark(digits)} : options;
   return normalizeDigits(digits, formatOptions).map(
@@ -144,6 +145,8 @@ function findDecimalMark(digits: string): DecimalMark | undefined {
 function normalizeDigits(digits: string, {integer, decimal, written: origin}: NumberParseOptions): string[] {
   const groupSeparator = GROUPED_DIGITS.exec(digits)?.[1];
   const asDecimal = DECIMAL_DIGITS.test(digits) ? [digits.replace(",", ".")] : [];
+  // 47,9000 is more likely to have one zero too many than to mean 47.9.
+  if (origin === "box" && /^[1-9]\d*,\d{3,}0$/.test(digits)) return [digits.replace(",", ""), ...asDecimal];
   if (groupSeparator === undefined) return asDecimal;
 
   const asGrouped = [digits.replaceAll(groupSeparator, "").replace(",", ".")];

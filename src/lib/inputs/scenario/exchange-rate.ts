@@ -34,7 +34,7 @@ export function changeExchangeRate(input: ScenarioInput, before: Currency, rate:
 }
 
 /** The fields of an approval and of owned hardware that are amounts in USD. */
-const amountKeys = ["upfront", "total", "monthly", "tco", "depreciation", "upfrontPerUnit", "monthlyPerUnit"];
+const amountKeys = ["upfront", "monthly", "tco", "depreciation", "upfrontPerUnit", "monthlyPerUnit"];
 
 /** Multiplies every amount in a record, including those of the approvals that it replaced. */
 const scaleAmounts = (record: unknown, factor: number): unknown =>

@@ -46,7 +46,7 @@ export const listPendingOrders = memoize((ledger: Ledger): PendingOrder[] => {
   const listsOtherServers = !isSameData(listOwnedServers(scenario), listOwnedServers({...scenario, ownHosts: {}}));
   const isCorrected = listsOtherServers || getOwnedHardware(scenario) !== approved.design;
   return [...(approved.undelivered ?? []), approved].flatMap(({date, start, order, licenses, isFirst}) => {
-    const restored = order.map((item) => restoreItem(item, approved, ledger.current));
+    const restored = order.map((item) => repriceLicense(restoreItem(item, approved, ledger.current), ledger.current));
     const arrival = restored.some(hasLeadTime) ? computeDeliveryDate({...scenario, priceBook: "onprem"}, date) : date;
     const delivery = max([arrival, start]) ?? start;
     const items = (isCorrected ? restored.flatMap((item) => applyCorrection(item, ledger)) : restored).map(
@@ -92,6 +92,16 @@ function applyCorrection(item: UndatedItem, {installed}: Ledger): UndatedItem | 
   return quantity > 0
     ? {...item, quantity, total: held, upfront: scale(item.upfront), monthly: scale(item.monthly)}
     : [];
+}
+
+/** A license is a subscription, so a price that is entered after an approval corrects it, as it does the TCO. */
+function repriceLicense(item: UndatedItem, {cost}: Plan): UndatedItem {
+  const line =
+    item.kind === "license" && cost?.lines.find(({kind, region}) => kind === "licence" && region === item.region);
+  if (!line || !line.month.plan) return item;
+
+  const {priceNote: _, ...priced} = item;
+  return {...priced, monthly: roundToNearestCent((line.month.plan * item.quantity) / line.quantity.plan)};
 }
 
 /** Completes a recorded item. One from before 0.6.0 has only its name, quantity and upfront price. */

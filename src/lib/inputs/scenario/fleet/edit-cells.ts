@@ -98,7 +98,8 @@ function shareTarget(rows: Rows, growth: ProfileTarget): Rows {
 }
 
 /** Reads a rate, a target or a change such as "+20". A bare number below the current size could be any of them. */
-function readGrowth(text: string, clusters: number): ProfileGrowth {
+function readGrowth(typed: string, clusters: number): ProfileGrowth {
+  const text = typed.replace(/%\s*(?:\/|per )year$/i, "%").replace(/^−/, "-");
   const [amount = "", date = ""] = text.split(/(?= by )/i);
   const changed = amount.endsWith("%") ? undefined : applyChange(amount, clusters, {integer: true});
   const growth = parseProfileGrowth(changed === undefined ? text : `to ${Math.round(changed)}${date}`);

@@ -137,9 +137,9 @@ const currencyForm: SettingFormDefinition = {
   },
   // Another currency must not inherit the rate that is still in the box.
   afterEdit([row = {}], _, column, {scenario}) {
-    const {code, rate} = getDisplayCurrency(scenario);
+    const {code} = getDisplayCurrency(scenario);
     const isOther = column === "code" && row.code?.trim().toUpperCase() !== code.toUpperCase();
-    return [isOther && row.value === formatNumberCell(rate) ? {...row, value: ""} : row];
+    return [isOther && !isUsd(code) ? {...row, value: ""} : row];
   },
   toChanges(rows, {scenario, input}) {
     const {label} = scenarioFields.currency;
