@@ -12,6 +12,8 @@ test.each([1, 2, 3])("seed %d draws each pair of options", (seed) => {
 
 test("the shorter run has Thanos with a first order and with today's fleet", async () => {
   const inputs = (await drawAgreementCases(28, 1, "2027-08-30")).map((draw) => draw().input);
-  const sizings = inputs.filter(({centraliseMetrics}) => centraliseMetrics).map(({sizedFor = "today"}) => sizedFor);
+  const sizings = inputs
+    .filter(({centraliseMetrics}) => centraliseMetrics)
+    .map(({sizedFor = "first-order"}) => sizedFor);
   expect(new Set(sizings)).toEqual(new Set(["first-order", "today"]));
 });

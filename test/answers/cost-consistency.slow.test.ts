@@ -3,8 +3,7 @@ import {describe, expect, test} from "vitest";
 import {buildDecisionMemo} from "../../src/lib/analyses/compare/memo.js";
 import {planAllLayouts} from "../../src/lib/analyses/designs/candidates/layouts.js";
 import {resolvePriceBookId} from "../../src/lib/inputs/scenario/scenario.js";
-import {withoutOrder} from "../../src/lib/model/plan/bom-plan.js";
-import {plan} from "../../src/lib/model/plan/plan.js";
+import {planBom} from "../../src/lib/model/plan/bom-plan.js";
 import {buildPlanFile} from "../../src/lib/outputs/plan-file.js";
 import {catalogs as books} from "../support/priced.js";
 import {withServices} from "../support/scenarios.js";
@@ -19,16 +18,16 @@ describe("monthly cost", () => {
   test("is the same to the cent in the plan, layout comparison, decision memo, BOM and JSON", () => {
     for (const input of fleets) {
       const catalog = books[resolvePriceBookId(input)];
-      const planned = plan(input, catalog);
-      const {forecast} = buildDecisionMemo(withoutOrder(planned), catalog, today);
-      const bom = readBomCsv(plan({...input, currency: {}}, catalog));
+      const bomPlan = planBom(input, catalog);
+      const {forecast} = buildDecisionMemo(bomPlan, catalog, today);
+      const bom = readBomCsv(planBom({...input, currency: {}}, catalog).ordered);
       const costs = {
         layouts: planAllLayouts(input, catalog).find(({isCurrent}) => isCurrent)?.plan.cost?.month.plan,
         memo: forecast.plan.cost?.month.plan,
         bill: sum(bom, (row) => Math.round(100 * Number(row["Amortized monthly (USD)"]))) / 100,
-        json: buildPlanFile(withoutOrder(planned), catalog, "2026-12-17").summary.amortizedMonthlyUsd
+        json: buildPlanFile(bomPlan, catalog, "2026-12-17").summary.amortizedMonthlyUsd
       };
-      const month = planned.cost?.month.plan;
+      const month = bomPlan.ordered.cost?.month.plan;
       expect([input, costs]).toEqual([input, {layouts: month, memo: month, bill: month, json: month}]);
     }
   });

@@ -3,6 +3,7 @@
 import {expect, test} from "vitest";
 import {multiSettingDropdownsByField} from "../../src/components/settings/combined-selects.js";
 import {ScenarioStore} from "../../src/components/state/store.js";
+import {listDesignRisks} from "../../src/lib/analyses/decision/design-risks.js";
 import {assessForecast} from "../../src/lib/analyses/designs/assessment/assess.js";
 import {forecastAnnualCosts} from "../../src/lib/analyses/growth/annual-cost.js";
 import {getDisplayCurrency} from "../../src/lib/common/text/currency.js";
@@ -83,7 +84,8 @@ const readers: readonly ((plan: OpenPlan) => unknown)[] = [
     return [result, listNotices(ordered), getDisplayCurrency(plan.scenario)];
   },
   (plan) => [forecastAnnualCosts(plan.forecast()), plan.forecast().orders],
-  (plan) => assessForecast(plan.forecast())
+  (plan) => assessForecast(plan.forecast()),
+  (plan) => listDesignRisks(plan.forecast())
 ];
 
 const differs = (a: OpenPlan, b: OpenPlan): boolean =>

@@ -1,6 +1,6 @@
 60 clusters on own hosts:
   plan:
-    - "60 clusters and 1,200 machines need one management cluster: 9 VMs, 60 vCPU, 240 GiB RAM. Well within all limits. Closest limit: 1,200 Machine objects vs. a tested maximum of 26,000."
+    - "60 clusters and 1,200 machines need one management cluster: 9 VMs, 60 vCPU, 240 GiB RAM. The hardware is sized for growth to 72 clusters and 1,440 machines. Well within all limits. Closest limit: 1,440 Machine objects vs. a tested maximum of 26,000."
     - This plan costs $105/month on-premises. Licenses are not included. 1 price is overridden.
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
@@ -32,7 +32,6 @@
     risks:
       - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 83 min). With “Several with failover” (+$106/month; +$14,202 in 3-year TCO, including growth), the others take over in about 37 min without new hardware."
     openIssues:
-      - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 81 min)."
       - Reserve surge capacity for 144 machines on your workload hosts. A controller upgrade on mc1 can roll all of its clusters at once.
       - CAPX v1.9 requires Prism Central 7.5 and Prism Element 7.5 or later.
       - Upgrade CAPX v1.9 to a newer release before you install Cluster API v1.16 (expected in April 2027). Cluster API v1.16 drops the v1beta1 contract, which CAPX v1.9 implements.
@@ -238,31 +237,31 @@
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, management continues with a shortfall of 8 vCPU at full load.
     - No outage, but a shortfall of 8 vCPU at full load
-    - 60 clusters unmanaged, RTO 81 min; restore from backup
-    - 60 clusters down; restore from backup
+    - 72 clusters unmanaged, RTO 83 min; restore from backup
+    - 72 clusters down; restore from backup
   layouts:
     - 1 management cluster manages 60 workload clusters
-  rollout: "Creating 60 clusters takes 2 h. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: the Cluster API v1.12 client rate limit (75 min) and control plane CPU (18 min). To fit the 8-hour upgrade window, upgrade 30 clusters at a time, with 60 surge machines."
+  rollout: "Creating 72 clusters takes 2.4 h. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: the Cluster API v1.12 client rate limit (1.5 h) and control plane CPU (21 min). To fit the 8-hour upgrade window, upgrade 36 clusters at a time, with 72 surge machines."
   steps:
     - "3 control plane nodes (at least 4 vCPU and 16 GiB each) and 6 workers. Total: 9 nodes, 60 vCPU and 240 GiB RAM."
     - Use SSD storage with 500 IOPS and a WAL fsync p99 below 10 ms.
-    - Set the quota to 8 GiB. The expected database size is 184.05 MB. You do not need to configure auto-compaction, because the API server compacts etcd every 5 minutes.
-    - Your Prism Central instances must support 1,200 VMs in total. The BOM lists their sizes.
+    - Set the quota to 8 GiB. The expected database size is 191.1 MB. You do not need to configure auto-compaction, because the API server compacts etcd every 5 minutes.
+    - Your Prism Central instances must support 1,440 VMs in total. The BOM lists their sizes.
     - "The plan needs these core controller settings: 100 QPS, and a concurrency of 10 for clusters and 10 for machines. The NKP installer does not set the flags that Cluster API v1.12 needs. If you raise QPS, keep burst at twice the QPS. Lengthen the sync period if a controller cannot catch up within it. Add resource requests and limits, because the upstream manifests define none."
     - CAPX fails to start if it is given an unknown flag. Its only concurrency flag is --max-concurrent-reconciles.
-    - Create 10 at a time, with a 300 s pause between batches, until you have 60 clusters. This takes 6 batches.
+    - Create 10 at a time, with a 300 s pause between batches, until you have 72 clusters. This takes 8 batches.
     - "Pause and investigate if any of these thresholds is exceeded: etcd database size of 6 GiB, reconcile p99 of 30 s, mutating request p99 of 1,000 ms, or queue depth of 50."
-    - Record the scale reached, the time taken and the resource that came closest to its limit. At full scale, the plan expects that resource to be at 4.6% of its limit.
+    - Record the scale reached, the time taken and the resource that came closest to its limit. At full scale, the plan expects that resource to be at 5.5% of its limit.
     - Run clusterctl move on one namespace at a time. Large namespaces take longer, because clusterctl is capped at 20 QPS (500 QPS in v1.13.4 and later).
-    - Manage your 60 clusters with Flux or Argo CD.
+    - Manage your 72 clusters with Flux or Argo CD.
     - Use PagerDuty, Opsgenie or a similar service. Page for critical alerts, but not for warnings.
     - Show object counts, etcd size vs. its 8 GiB quota, reconcile p99, queue depth and API latency.
   checks:
     - Below 2 s.
     - This plan requires 500 IOPS for the etcd disks. The NKP scaling guide recommends more than 5,000 for the Large scale tier and above.
     - Backplane capacity exceeds the combined bandwidth of the nodes.
-    - The largest management cluster requires 3,600 addresses, three per machine.
-    - DNS can handle the load of 1,200 machines.
+    - The largest management cluster requires 4,320 addresses, three per machine.
+    - DNS can handle the load of 1,440 machines.
     - NTP runs on every node.
     - The controllers are tuned for the scale tier, and the installed versions support every flag.
     - The quota is set to 8 GiB. The API server handles compaction.
@@ -274,7 +273,7 @@
     - Below 80% of the CPU limit, if a limit is set.
     - Below 80% of the memory limit.
     - No containers are OOMKilled.
-    - Below 6 GiB (75% of the quota). The expected size is 184.05 MB.
+    - Below 6 GiB (75% of the quota). The expected size is 191.1 MB.
     - Below 10 ms. The NKP scaling guide's 25 ms is too high for fsync; it is etcd's target for backend commits.
     - No more than 3 leader changes in 10 minutes.
     - The output of etcdctl alarm list is empty.
@@ -282,18 +281,18 @@
     - The CAPX logs contain no RESOURCE_EXHAUSTED errors.
     - Below 5 min. This plan assumes 60 s.
     - Utilization is below 80%.
-    - The plan is for 60 clusters and 1,200 machines.
+    - The plan is for 72 clusters and 1,440 machines.
     - "Expected bottleneck: Objects per resource type."
     - Export them before the 15-day retention period ends.
     - Update this plan with the measured counts.
     - The Limits page shows the next bottleneck.
   limits:
     - "ok: Concurrent VM creations, 20 VMs, 10"
-    - "ok: VMs per Prism Central, 12,500 machines, 1200"
-    - "ok: Prism Central size in the NKP guide: Large, up to 2,000 VMs, 1200"
+    - "ok: VMs per Prism Central, 12,500 machines, 1440"
+    - "ok: Prism Central size in the NKP guide: Large, up to 2,000 VMs, 1440"
     - "look: Prism Central API calls, not specified, undefined"
     - "look: Storage container IOPS (recommended minimum), 5,000 IOPS, undefined"
-    - "look: AHV network IP addresses per management cluster, not specified, 3600"
+    - "look: AHV network IP addresses per management cluster, not specified, 4320"
   books:
     - '{"name":"Existing hosts","book":"onprem","moves":"","changes":{},"isLeading":true}'
     - '{"name":"New servers","book":"onprem","moves":"The management plane moves to other hosts; workload clusters stay","changes":{"hosts":"new"},"isLeading":true}'
@@ -309,8 +308,8 @@
   workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 700 clusters in two regions of AWS:
   plan:
-    - "The plan for 700 clusters and 14,000 machines has 2 management clusters in 2 regions: 8 × m6a.2xlarge and 6 × m6a.xlarge, totaling 88 vCPU and 352 GiB RAM. Well within all limits. Closest limit: 7,000 Machine objects vs. a tested maximum of 26,000."
-    - This plan costs $3,386/month on AWS. Licenses are not included. Instances run in us-east-1 and eu-west-1 (on demand).
+    - "The plan for 700 clusters and 14,000 machines has 2 management clusters in 2 regions: 10 × m6a.2xlarge and 6 × m6a.xlarge, totaling 104 vCPU and 416 GiB RAM. The hardware is sized for growth to 767 clusters and 15,340 machines. Well within all limits. Closest limit: 7,680 Machine objects vs. a tested maximum of 26,000."
+    - This plan costs $3,943/month on AWS. Licenses are not included. Instances run in us-east-1 and eu-west-1 (on demand).
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
     - Control plane mc1,us-east-1,compute,3 × m6a.xlarge,2190,h,0.1728,378.43,0.00,,us-east-1,2026-07-20,high,karpenter-aws
@@ -318,20 +317,20 @@
     - Control plane mc1,us-east-1,load balancers and gateways,"network, load-balancer",730,h,0.0225,16.43,0.00,,us-east-1,2024-07-01,medium,infracost
     - Control plane mc1,us-east-1,load balancers and gateways,"network, nat-gateway",2190,h,0.045,98.55,0.00,,us-east-1,2024-07-01,medium,infracost
     - Control plane mc1,us-east-1,load balancers and gateways,"network, public-address",2190,h,0.005,10.95,0.00,,us-east-1,undated,medium,infracost
-    - Platform workers mc1,us-east-1,compute,4 × m6a.2xlarge,2920,h,0.3456,1009.15,0.00,,us-east-1,2026-07-20,high,karpenter-aws
-    - Platform workers mc1,us-east-1,block storage,"gp3, capacity",512,GiB-month,0.08,40.96,0.00,,us-east-1,2026-05-13,medium,netflix-capacity
+    - Platform workers mc1,us-east-1,compute,5 × m6a.2xlarge,3650,h,0.3456,1261.44,0.00,,us-east-1,2026-07-20,high,karpenter-aws
+    - Platform workers mc1,us-east-1,block storage,"gp3, capacity",640,GiB-month,0.08,51.20,0.00,,us-east-1,2026-05-13,medium,netflix-capacity
     - Control plane mc2,eu-west-1,compute,3 × m6a.xlarge,2190,h,0.1926,421.79,0.00,,eu-west-1,2024-08-09,medium,coroot-pricing
     - Control plane mc2,eu-west-1,block storage,"gp3, capacity",300,GiB-month,0.089167,26.75,0.00,,eu-west-1,2026-05-13,low,headroom
     - Control plane mc2,eu-west-1,load balancers and gateways,"network, load-balancer",730,h,0.0225,16.43,0.00,,eu-west-1,2024-07-01,medium,infracost
     - Control plane mc2,eu-west-1,load balancers and gateways,"network, nat-gateway",2190,h,0.048,105.12,0.00,,eu-west-1,2026,medium,price-secondary
     - Control plane mc2,eu-west-1,load balancers and gateways,"network, public-address",2190,h,0.005,10.95,0.00,,eu-west-1,undated,medium,infracost
-    - Platform workers mc2,eu-west-1,compute,4 × m6a.2xlarge,2920,h,0.3852,1124.78,0.00,,eu-west-1,2024-08-09,medium,coroot-pricing
-    - Platform workers mc2,eu-west-1,block storage,"gp3, capacity",512,GiB-month,0.089167,45.65,0.00,,eu-west-1,2026-05-13,low,headroom
-    - 'data transfer,us-east-1,data transfer,"transfer, zone: etcd replication (us-east-1)",1288.61703,GiB,0.01,12.89,0.00,,us-east-1,2024-09-25,medium,infracost'
-    - 'data transfer,us-east-1,data transfer,"transfer, zone: cross-zone scrapes (us-east-1)",1535.952091,GiB,0.01,15.36,0.00,,us-east-1,2024-09-25,medium,infracost'
-    - 'data transfer,eu-west-1,data transfer,"transfer, zone: etcd replication (eu-west-1)",1288.61703,GiB,0.01,12.89,0.00,,eu-west-1,2024-09-25,medium,infracost'
-    - 'data transfer,eu-west-1,data transfer,"transfer, zone: cross-zone scrapes (eu-west-1)",1535.952091,GiB,0.01,15.36,0.00,,eu-west-1,2024-09-25,medium,infracost'
-    - Total,,,,,,,3386.44,0.00,,,,,
+    - Platform workers mc2,eu-west-1,compute,5 × m6a.2xlarge,3650,h,0.3852,1405.98,0.00,,eu-west-1,2024-08-09,medium,coroot-pricing
+    - Platform workers mc2,eu-west-1,block storage,"gp3, capacity",640,GiB-month,0.089167,57.07,0.00,,eu-west-1,2026-05-13,low,headroom
+    - 'data transfer,us-east-1,data transfer,"transfer, zone: etcd replication (us-east-1)",1328.809578,GiB,0.01,13.29,0.00,,us-east-1,2024-09-25,medium,infracost'
+    - 'data transfer,us-east-1,data transfer,"transfer, zone: cross-zone scrapes (us-east-1)",1587.349141,GiB,0.01,15.87,0.00,,us-east-1,2024-09-25,medium,infracost'
+    - 'data transfer,eu-west-1,data transfer,"transfer, zone: etcd replication (eu-west-1)",1325.675593,GiB,0.01,13.26,0.00,,eu-west-1,2024-09-25,medium,infracost'
+    - 'data transfer,eu-west-1,data transfer,"transfer, zone: cross-zone scrapes (eu-west-1)",1583.510977,GiB,0.01,15.84,0.00,,eu-west-1,2024-09-25,medium,infracost'
+    - Total,,,,,,,3943.35,0.00,,,,,
   memo:
     title: Decision memo
     date: 2026-11-22
@@ -356,7 +355,6 @@
     risks:
       - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (28 vCPU) to take over its workload clusters. With “Regional with failover” (+$2,042/month; +$75,178 in 3-year TCO, including growth), the others take over in about 68 min without new hardware, and also have the capacity for a lost region.
     openIssues:
-      - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters.
       - Provisioning concurrency is unknown for AWS. Creation and upgrade times assume 10 machines at a time.
       - Monitor Argo CD application controller and repo server memory as you add clusters. The BOM budgets 50 GiB for Argo CD per management cluster, and the high estimate is 300 GiB. The BOM counts each workload cluster's pods and CRDs, but other objects and repository size are not modeled.
       - Raise Kyverno's memory limits to the values in the generated configuration. The BOM budgets 0.49 GiB per management cluster for typical usage. Policies that match all objects can raise usage to 1.03 GiB, which exceeds the default limit in the Helm chart.
@@ -571,15 +569,15 @@
   failure:
     - If a management cluster or a region fails, recovery requires more hardware. If a zone fails, management continues with a shortfall of 8 vCPU at full load.
     - No outage, but a shortfall of 8 vCPU at full load
-    - 350 clusters unmanaged, RTO 64 min; manual failover requires more hardware
-    - 350 clusters down; other clusters stay managed
-    - 350 clusters down; other clusters stay managed
+    - 384 clusters unmanaged, RTO 68 min; manual failover requires more hardware
+    - 384 clusters down; other clusters stay managed
+    - 383 clusters down; other clusters stay managed
   layouts:
     - Each region manages its own workload clusters
-  rollout: "Creating 700 clusters takes 6.8 h. This estimate is based on the largest management cluster, which manages 350 of them. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: control plane CPU (1.5 h) and the Cluster API v1.13 client rate limit (88 min). To fit the 8-hour upgrade window, upgrade 350 clusters at a time, with 700 surge machines. Time estimates assume that AWS provisions 10 machines at a time and takes 35 s per machine (range: 30 s to 40 s). You can change both values in Settings."
+  rollout: "Creating 767 clusters takes 7.5 h. This estimate is based on the largest management cluster, which manages 384 of them. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: control plane CPU (1.7 h) and the Cluster API v1.13 client rate limit (1.6 h). A fleet upgrade takes between 6.4 h and 8.5 h, so it may overrun the 8-hour window. Time estimates assume that AWS provisions 10 machines at a time and takes 35 s per machine (range: 30 s to 40 s). You can change both values in Settings."
   steps:
-    - "This plan has 2 management clusters. The largest manages 350 clusters and 7,000 machines. Regions: us-east-1 and eu-west-1."
-    - The largest management cluster requires 21,000 addresses, three per machine. Networks must not overlap.
+    - "This plan has 2 management clusters. The largest manages 384 clusters and 7,680 machines. Regions: us-east-1 and eu-west-1."
+    - The largest management cluster requires 23,040 addresses, three per machine. Networks must not overlap.
     - "Use VPNs or leased lines. Do not stretch etcd across these links: the round-trip time between members should stay within 10 ms."
     - Options include Argo CD ApplicationSets, Rancher Fleet and custom tooling.
     - Create one ApplicationSet with an entry per management cluster.
@@ -591,8 +589,8 @@
     - Simulate a management cluster failure, a fleet controller failure and an isolated region. Workload clusters keep running, but are not reconciled. The Layouts page shows the impact of each failure.
   checks:
     - Backplane capacity exceeds the combined bandwidth of the nodes.
-    - The largest management cluster requires 21,000 addresses, three per machine.
-    - DNS can handle the load of 14,000 machines.
+    - The largest management cluster requires 23,040 addresses, three per machine.
+    - DNS can handle the load of 15,340 machines.
     - NTP runs on every node.
     - The controllers are tuned for the scale tier, and the installed versions support every flag.
     - The quota is set to 8 GiB. The API server handles compaction.
@@ -604,11 +602,11 @@
     - Below 80% of the CPU limit, if a limit is set.
     - Below 80% of the memory limit.
     - No containers are OOMKilled.
-    - Below 6 GiB (75% of the quota). The expected size is 774.75 MB in the largest management cluster.
+    - Below 6 GiB (75% of the quota). The expected size is 835.56 MB in the largest management cluster.
     - Below 10 ms. The NKP scaling guide's 25 ms is too high for fsync; it is etcd's target for backend commits.
     - No more than 3 leader changes in 10 minutes.
     - The output of etcdctl alarm list is empty.
-    - The plan is for 700 clusters and 14,000 machines.
+    - The plan is for 767 clusters and 15,340 machines.
     - "Expected bottleneck: Objects per resource type."
     - Export them before the 15-day retention period ends.
     - Update this plan with the measured counts.
@@ -633,8 +631,8 @@
   workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 150 hosted control planes:
   plan:
-    - "150 clusters and 900 machines need one management cluster: 72 × Standard_D16s_v5, 3 × Standard_D8s_v5 and 5 × Standard_D4s_v5, totaling 1,196 vCPU and 4,784 GiB RAM. Well within all limits. Closest limit: 11,700 hosted control plane pods; a management cluster has failed at 34,320."
-    - This plan costs $46,569/month on Azure. Licenses are not included. Instances run in eastus2 (on demand).
+    - "150 clusters and 900 machines need one management cluster: 78 × Standard_D16s_v5, 3 × Standard_D8s_v5 and 5 × Standard_D4s_v5, totaling 1,292 vCPU and 5,168 GiB RAM. The hardware is sized for growth to 164 clusters and 984 machines. Well within all limits. Closest limit: 12,792 hosted control plane pods; a management cluster has failed at 34,320."
+    - This plan costs $50,332/month on Azure. Licenses are not included. Instances run in eastus2 (on demand).
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
     - Control plane mc1,region-1,compute,3 × Standard_D8s_v5,2190,h,0.384,840.96,0.00,,eastus2,2026-06-18,high,karpenter-azure
@@ -646,13 +644,13 @@
     - Platform workers mc1,region-1,compute,5 × Standard_D4s_v5,3650,h,0.192,700.80,0.00,,eastus2,2026-06-18,high,karpenter-azure
     - Platform workers mc1,region-1,block storage,"premium-ssd-v2, capacity",500,GiB-month,0.08,40.00,0.00,,eastus2,undated,low,headroom
     - Platform workers mc1,region-1,block storage,"standard-ssd-e10, disk",5,disk-month,9.6,48.00,0.00,,eastus2,2026,high,azure-finops
-    - Hosted control planes mc1,region-1,compute,72 × Standard_D16s_v5,52560,h,0.768,40366.08,0.00,,eastus2,2026-06-18,high,karpenter-azure
-    - Hosted control planes mc1,region-1,block storage,"premium-ssd-v2, capacity",12960,GiB-month,0.08,1036.80,0.00,,eastus2,undated,low,headroom
-    - Hosted control planes mc1,region-1,block storage,"standard-ssd-e10, disk",72,disk-month,9.6,691.20,0.00,,eastus2,2026,high,azure-finops
-    - Hosted control planes mc1,region-1,load balancers and gateways,"network, load-balancer",109500,h,0.025,2737.50,0.00,,eastus2,undated,low,price-secondary
-    - 'data transfer,region-1,data transfer,"transfer, zone: etcd replication (region-1)",311.752316,GiB,0,0.00,0.00,,eastus2,2023-08,medium,azure-bandwidth'
-    - 'data transfer,region-1,data transfer,"transfer, zone: cross-zone scrapes (region-1)",177.145749,GiB,0,0.00,0.00,,eastus2,2023-08,medium,azure-bandwidth'
-    - Total,,,,,,,46568.89,0.00,,,,,
+    - Hosted control planes mc1,region-1,compute,78 × Standard_D16s_v5,56940,h,0.768,43729.92,0.00,,eastus2,2026-06-18,high,karpenter-azure
+    - Hosted control planes mc1,region-1,block storage,"premium-ssd-v2, capacity",14040,GiB-month,0.08,1123.20,0.00,,eastus2,undated,low,headroom
+    - Hosted control planes mc1,region-1,block storage,"standard-ssd-e10, disk",78,disk-month,9.6,748.80,0.00,,eastus2,2026,high,azure-finops
+    - Hosted control planes mc1,region-1,load balancers and gateways,"network, load-balancer",119720,h,0.025,2993.00,0.00,,eastus2,undated,low,price-secondary
+    - 'data transfer,region-1,data transfer,"transfer, zone: etcd replication (region-1)",318.015411,GiB,0,0.00,0.00,,eastus2,2023-08,medium,azure-bandwidth'
+    - 'data transfer,region-1,data transfer,"transfer, zone: cross-zone scrapes (region-1)",178.728852,GiB,0,0.00,0.00,,eastus2,2023-08,medium,azure-bandwidth'
+    - Total,,,,,,,50332.23,0.00,,,,,
   memo:
     title: Decision memo
     date: 2026-11-22
@@ -680,7 +678,6 @@
       - Hosted control planes require 78 dedicated nodes. API load from their operators is not modeled. In a public report on 440 hosted clusters, API servers with 64 GiB ran out of memory.
       - Upgrading all hosted control planes at once starts 3,198 surge pods. The planned nodes can absorb this surge for all 164 control planes on a management cluster.
     openIssues:
-      - No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
       - Raise the Azure Service Operator memory limit. It ships with 512 MiB, and this plan estimates 406 MiB (up to 809 MiB). The generated controllers/limit-memory.sh raises it once the controller is installed.
       - Provisioning concurrency is unknown for Azure. Creation and upgrade times assume 10 machines at a time.
       - Monitor Argo CD application controller and repo server memory as you add clusters. The BOM budgets 20.6 GiB for Argo CD per management cluster, and the high estimate is 128 GiB. The BOM counts each workload cluster's pods and CRDs, but other objects and repository size are not modeled.
@@ -888,31 +885,31 @@
     - Requirements and risks,Meets the requirements,,Yes
     - Requirements and risks,Blast radius,,100% of the fleet
   failure:
-    - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, management continues with a shortfall of 372 vCPU at full load.
-    - No outage, but a shortfall of 372 vCPU at full load
-    - 150 clusters down, RTO 1.6 h; restore from backup
-    - 150 clusters down; restore from backup
+    - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, management continues with a shortfall of 404 vCPU at full load.
+    - No outage, but a shortfall of 404 vCPU at full load
+    - 164 clusters down, RTO 1.6 h; restore from backup
+    - 164 clusters down; restore from backup
   layouts:
     - 1 management cluster manages 150 workload clusters
-  rollout: "Creating 150 clusters takes 3 h. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: estimated controller throughput (14 min) and control plane CPU (14 min). To fit the 8-hour upgrade window, upgrade 22 clusters at a time, with 22 surge machines. Time estimates assume that Azure provisions 10 machines at a time and takes 2 min per machine (range: 2 min to 5 min). You can change both values in Settings."
+  rollout: "Creating 164 clusters takes 3.3 h. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: estimated controller throughput (16 min) and control plane CPU (13 min). A fleet upgrade takes between 3.3 h and 8.2 h, so it may overrun the 8-hour window. Time estimates assume that Azure provisions 10 machines at a time and takes 2 min per machine (range: 2 min to 5 min). You can change both values in Settings."
   steps:
     - This plan has 1 management cluster and 1 shard per management cluster. Each shard requires its own set of controllers in a separate namespace. CAPX cannot be sharded.
     - Use one namespace per shard, because --namespace accepts only one value. Owner, tier and region labels are useful for operators and policies, but do not divide work among controllers.
     - Put the API servers behind a load balancer that tolerates a node failure. Keep the round-trip time between etcd members within 10 ms.
     - Set the quota to 8 GiB, the heartbeat interval to 100 ms and the election timeout to 1,000 ms. Keep the default snapshot count and compaction settings.
-    - "3 control plane nodes (at least 5 vCPU and 20 GiB each) and 5 workers. Total: 80 nodes, 1,187 vCPU and 4,748 GiB RAM."
+    - "3 control plane nodes (at least 6 vCPU and 21 GiB each) and 5 workers. Total: 86 nodes, 1,286 vCPU and 5,135 GiB RAM."
     - Run this test before you install etcd, never on a live etcd node. Like etcd, it writes sequentially and calls fdatasync after each write. The targets are 500 IOPS and a WAL fsync p99 below 10 ms.
     - Deploy 1 set of controllers per management cluster. Each additional set runs in a separate namespace, with its own --namespace flag and lease. Only one set serves the webhooks.
     - Create a FlowSchema that matches the controllers' service accounts and all Cluster API groups. Assign it a priority level with more seats than the controllers had before.
     - Stop the controllers of one shard. Confirm that only the clusters in that shard are no longer reconciled.
-    - Create 150 clusters. Use batches of 10 and 50, smallest first. This takes 11 batches and 3.92 h, including pauses.
-    - Track reconcile p99 by controller and namespace, up to 900 machines.
+    - Create 164 clusters. Use batches of 10 and 50, smallest first. This takes 12 batches and 4.28 h, including pauses.
+    - Track reconcile p99 by controller and namespace, up to 984 machines.
     - Use Loki or EFK, with a retention period that fits your budget.
-    - Show the status of your 150 clusters, resource usage per shard and the 10 slowest reconciles.
+    - Show the status of your 164 clusters, resource usage per shard and the 10 slowest reconciles.
   checks:
     - Backplane capacity exceeds the combined bandwidth of the nodes.
-    - The largest management cluster requires 2,700 addresses, three per machine.
-    - DNS can handle the load of 900 machines.
+    - The largest management cluster requires 2,952 addresses, three per machine.
+    - DNS can handle the load of 984 machines.
     - NTP runs on every node.
     - The controllers are tuned for the scale tier, and the installed versions support every flag.
     - The quota is set to 8 GiB. The API server handles compaction.
@@ -924,11 +921,11 @@
     - Below 80% of the CPU limit, if a limit is set.
     - Below 80% of the memory limit.
     - No containers are OOMKilled.
-    - Below 6 GiB (75% of the quota). The expected size is 591.48 MB.
+    - Below 6 GiB (75% of the quota). The expected size is 632.8 MB.
     - Below 10 ms. The NKP scaling guide's 25 ms is too high for fsync; it is etcd's target for backend commits.
     - No more than 3 leader changes in 10 minutes.
     - The output of etcdctl alarm list is empty.
-    - The plan is for 150 clusters and 900 machines.
+    - The plan is for 164 clusters and 984 machines.
     - "Expected bottleneck: Hosted control plane pods."
     - Export them before the 15-day retention period ends.
     - Update this plan with the measured counts.

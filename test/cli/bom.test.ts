@@ -18,13 +18,13 @@ const costNamesIn = (text: string) =>
   text.match(/^(?:Upfront \(CapEx\)|Monthly \(OpEx\)|Amortized monthly|3-year TCO)(?= {2})/gm)?.slice(0, 4);
 
 describe.each([
-  {name: "existing hosts", flags: xl, code: "USD", rate: 1, totalRow: "Required today"},
+  {name: "existing hosts", flags: xl, code: "USD", rate: 1, totalRow: "First order"},
   {
-    name: "new servers in EUR",
-    flags: "--clusters 1800 --provider metal3 --to 12000 --by 2029-12 --currency EUR:0.92",
+    name: "new servers in EUR, sized for today",
+    flags: "--clusters 1800 --provider metal3 --to 12000 --by 2029-12 --currency EUR:0.92 --sized-for today",
     code: "EUR",
     rate: 0.92,
-    totalRow: "First order"
+    totalRow: "Required today"
   }
 ])("the reports for $name", async ({flags, code, rate, totalRow}) => {
   const {summary} = JSON.parse(await commandOutput(`grow ${flags}`));
@@ -48,10 +48,10 @@ describe.each([
 
   test("plan --format table shows the same totals as bom --format csv", () => {
     const hardware = ["Quantity", "Total vCPU", "Total RAM (GiB)", "Total disk (GiB)"].map(total);
-    const today = readRowNumbers(reports.plan, "Required today");
+    const shown = readRowNumbers(reports.plan, totalRow);
     // The first order differs only in its upfront cost.
-    if (totalRow !== "Required today") today.splice(hardware.length, 1, ...readRowNumbers(reports.plan, totalRow));
-    expect(today).toEqual([...hardware, ...costs.filter(Boolean)]);
+    if (totalRow === "Required today") shown.splice(hardware.length, 1, ...readRowNumbers(reports.plan, "First order"));
+    expect(shown).toEqual([...hardware, ...costs.filter(Boolean)]);
   });
 
   test.each(Object.entries(reports))(

@@ -121,7 +121,8 @@ describe("two hubs of unequal size", () => {
       provider: "azure",
       basis: "demand",
       ...inCities({eastus2: 0.85, westeurope: 0.15}),
-      layout: "regional"
+      layout: "regional",
+      sizedFor: "today"
     },
     today
   );

@@ -15,7 +15,7 @@ import {basename, join, resolve} from "node:path";
 import {pathToFileURL} from "node:url";
 import {sum} from "d3-array";
 import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
-import {plan} from "../../src/lib/model/plan/plan.js";
+import {planBom} from "../../src/lib/model/plan/bom-plan.js";
 import {plan as planWithLibrary} from "../../src/library.js";
 import {fioFile, fioJob} from "../operations/health-check/fio-results.js";
 import {aws} from "../support/priced.js";
@@ -255,7 +255,7 @@ describe("the npm package", () => {
     );
 
     const {tiers, line} = JSON.parse(runInInstallFolder(process.execPath, "framework.mjs").stdout);
-    const {totals} = plan({clusters: 300, provider: "aws", centraliseMetrics: true}, aws);
+    const {totals} = planBom({clusters: 300, provider: "aws", centraliseMetrics: true}, aws).ordered;
     expect(sum(tiers, ({nodes}: {nodes: number}) => nodes)).toBe(totals.nodes.plan);
     expect(line).toMatch(/^M[\d.,]+(L[\d.,]+){36,}$/);
   });

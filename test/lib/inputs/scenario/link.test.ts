@@ -119,7 +119,8 @@ describe("scenario share links", () => {
       provider: "metal3",
       lookahead: "none",
       minManagementClusters: 1,
-      vmSizes: ["any"]
+      vmSizes: ["any"],
+      sizedFor: "today"
     });
     expect(stored(formatScenarioQuery({}, catalog))).toEqual({basis: "demand"});
   });
