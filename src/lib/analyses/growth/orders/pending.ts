@@ -2,6 +2,7 @@
 // next to the ledger and are never part of it.
 
 import {max, sum} from "d3-array";
+import {MONTHS_PER_YEAR} from "../../../common/engine/common-formulas.js";
 import {memoize} from "../../../common/engine/memoize.js";
 import {isSameData} from "../../../common/engine/memoize-by-value.js";
 import {
@@ -15,7 +16,7 @@ import {listOwnedServers} from "../../../model/cost/owned-servers.js";
 import {computeDeliveryDate} from "../../../model/fleet/projection.js";
 import type {Plan} from "../../../model/plan/plan.js";
 import {countLicenses} from "../../bom/license-counts.js";
-import type {FirstOrder} from "../../bom/purchases.js";
+import {type FirstOrder, listPurchases} from "../../bom/purchases.js";
 import type {GrowthForecast} from "../forecast.js";
 import {roundToNearestCent} from "../prepayments.js";
 import {locateInCloud} from "./cloud-resources.js";
@@ -46,7 +47,7 @@ export const listPendingOrders = memoize((ledger: Ledger): PendingOrder[] => {
   const listsOtherServers = !isSameData(listOwnedServers(scenario), listOwnedServers({...scenario, ownHosts: {}}));
   const isCorrected = listsOtherServers || getOwnedHardware(scenario) !== approved.design;
   return [...(approved.undelivered ?? []), approved].flatMap(({date, start, order, licenses, isFirst}) => {
-    const restored = order.map((item) => repriceLicense(restoreItem(item, approved, ledger.current), ledger.current));
+    const restored = order.map((item) => repriceLicense(restoreItem(item, approved, ledger.current), ledger));
     const arrival = restored.some(hasLeadTime) ? computeDeliveryDate({...scenario, priceBook: "onprem"}, date) : date;
     const delivery = max([arrival, start]) ?? start;
     const items = (isCorrected ? restored.flatMap((item) => applyCorrection(item, ledger)) : restored).map(
@@ -95,13 +96,13 @@ function applyCorrection(item: UndatedItem, {installed}: Ledger): UndatedItem | 
 }
 
 /** A license is a subscription, so a price that is entered after an approval corrects it, as it does the TCO. */
-function repriceLicense(item: UndatedItem, {cost}: Plan): UndatedItem {
-  const line =
-    item.kind === "license" && cost?.lines.find(({kind, region}) => kind === "licence" && region === item.region);
-  if (!line || !line.month.plan) return item;
+function repriceLicense(item: UndatedItem, {current, catalog}: Ledger): UndatedItem {
+  if (item.kind !== "license") return item;
+  const {unitPrice} = listPurchases(current, catalog).find(({kind}) => kind === "hypervisor-license") ?? {};
+  if (!unitPrice) return item;
 
   const {priceNote: _, ...priced} = item;
-  return {...priced, monthly: roundToNearestCent((line.month.plan * item.quantity) / line.quantity.plan)};
+  return {...priced, monthly: roundToNearestCent((unitPrice * item.quantity) / MONTHS_PER_YEAR)};
 }
 
 /** Completes a recorded item. One from before 0.6.0 has only its name, quantity and upfront price. */
