@@ -14,6 +14,7 @@ import {
 } from "../../../inputs/scenario/approval.js";
 import {listOwnedServers} from "../../../model/cost/owned-servers.js";
 import {computeDeliveryDate} from "../../../model/fleet/projection.js";
+import {getPlanOrigin} from "../../../model/plan/origin.js";
 import type {Plan} from "../../../model/plan/plan.js";
 import {countLicenses} from "../../bom/license-counts.js";
 import {type FirstOrder, listPurchases} from "../../bom/purchases.js";
@@ -96,9 +97,10 @@ function applyCorrection(item: UndatedItem, {installed}: Ledger): UndatedItem | 
 }
 
 /** A license is a subscription, so a price that is entered after an approval corrects it, as it does the TCO. */
-function repriceLicense(item: UndatedItem, {current, catalog}: Ledger): UndatedItem {
+function repriceLicense(item: UndatedItem, {current}: Ledger): UndatedItem {
   if (item.kind !== "license") return item;
-  const {unitPrice} = listPurchases(current, catalog).find(({kind}) => kind === "hypervisor-license") ?? {};
+  const {unitPrice} =
+    listPurchases(current, getPlanOrigin(current).catalog).find(({kind}) => kind === "hypervisor-license") ?? {};
   if (!unitPrice) return item;
 
   const {priceNote: _, ...priced} = item;
