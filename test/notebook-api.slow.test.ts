@@ -43,14 +43,15 @@ describe("the notebook API", () => {
     expect(() => parseScenario(content)).toThrow(message);
   });
 
-  test("forecast() grows by 20% a year, and starts at the cost that grow reports", async () => {
+  test("forecast() grows by 20% a year, and averages the monthly cost that grow reports", async () => {
     const rows = forecast(fleet, {today});
     const {summary} = JSON.parse(await commandOutput(`grow ${flags}`));
     expect(rows.find(({month}) => month === 12)).toMatchObject({
       clusters: 360,
       date: "2028-02-01"
     });
-    expect(rows[0]?.monthlyUsd).toBeCloseTo(summary.monthlyUsd, 0);
+    // The first order's monthly cost is the average of its period, which is six months in a cloud.
+    expect(sum(rows.slice(0, 6), ({monthlyUsd}) => monthlyUsd) / 6).toBeCloseTo(summary.monthlyUsd, 1);
   });
 
   test("designs() has the ranking of the designs command, and scenarios that reproduce it", async () => {
