@@ -81,7 +81,7 @@ describe("the Health check page", () => {
   });
 
   test("derives a growth rate from monthly snapshots and shows the same action dates as the Overview", async () => {
-    const {page, problems} = await visit("pages/verification?clusters=60&provider=aws");
+    const {page, problems} = await visit("pages/verification?clusters=60&provider=aws&sizedFor=today");
     const drop = (...texts: string[]) =>
       page
         .locator("#own-files")

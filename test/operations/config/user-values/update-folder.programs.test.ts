@@ -276,7 +276,7 @@ describe("namespaces", () => {
 
   test("stay in every backup when a growing fleet gets new ones, until the user removes them", async () => {
     const fleet = await createFolder("--provider vsphere --clusters 60 --with velero");
-    const grown = "--provider vsphere --clusters 140";
+    const grown = "--provider vsphere --clusters 140 --sized-for today";
     const planned = ["fleet-clusters-1", "fleet-clusters-2"];
 
     await fleet.force(grown);
