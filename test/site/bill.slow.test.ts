@@ -189,7 +189,9 @@ describe("BOM page downloads", () => {
   });
 
   test("a price for the workload clusters' licenses is totaled separately", async () => {
-    const {page, problems} = await visit("pages/bill?clusters=250&machines=5000&hosts=new&edition=ultimate");
+    const {page, problems} = await visit(
+      "pages/bill?clusters=250&machines=5000&hosts=new&edition=ultimate&sizedFor=today"
+    );
     const price = page.getByLabel("NKP Ultimate license, workload clusters");
     await price.fill("many");
     await price.press("Enter");
