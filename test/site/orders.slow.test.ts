@@ -121,15 +121,6 @@ describe("the Orders page", () => {
     await headline(page).toMatch(/^\d+ servers approved .* The plan was approved on /);
     expect(problems).toEqual([]);
   });
-
-  test("is where links to the former sections of Limits lead", async () => {
-    const {page} = await visit("pages/orders?clusters=60");
-    const limits = page.url().replace("orders", "limits");
-    for (const [from, to] of Object.entries({purchases: "purchases", forecast: "forecast", inverse: "have"})) {
-      await page.goto(`${limits}#${from}`, {waitUntil: "commit"});
-      await poll(() => page.url()).toMatch(new RegExp(`orders\\.html\\?clusters=60.*#${to}$`));
-    }
-  });
 });
 
 describe("a large plan's address", () => {

@@ -31,7 +31,7 @@ describe.each(clouds)("node pools on %s", (provider) => {
   test.each(plans)("equal the BOM and spread evenly over the zones: $label", ({input}) => {
     const {plan, pools} = readPoolValues({...input, provider});
     const lines = (plan.provisioned?.lines ?? []).filter(
-      ({role, managementCluster}) => managementCluster === plan.selectedClusterId || role.startsWith("thanos-")
+      ({role, managementCluster}) => managementCluster === plan.selectedClusterId || /^(?:thanos|fleet)-/.test(role)
     );
     expect(Object.keys(pools).sort()).toEqual(lines.map(({role}) => role).sort());
 

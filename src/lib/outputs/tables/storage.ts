@@ -63,7 +63,6 @@ export function buildStorageTable(forecast: GrowthForecast, check: EtcdDiskCheck
         "Needed by": findDeliveryDate(region, forecast)
       },
       performance: {
-        "Expected peak write IOPS per volume": peak && Math.round(toNumberFromOneSample(peak.writeIops)),
         "Min. write IOPS per volume": volume.minIopsPerDisk,
         "Min. etcd sequential IOPS": line && getEtcdDiskTargets([line], plan).sequentialIops,
         "Min. write MB/s per volume": line?.[selectThroughputField(line)],
@@ -74,7 +73,10 @@ export function buildStorageTable(forecast: GrowthForecast, check: EtcdDiskCheck
           ? describeFinalBuckets(region, forecast)
           : line && describeFinalTargets({name, regions: [region], line, sizeGiB: sizeGiB ?? 0}, final)
       },
-      load: describeLoad(volume),
+      load: {
+        "Expected peak write IOPS per volume": peak && Math.round(toNumberFromOneSample(peak.writeIops)),
+        ...describeLoad(volume)
+      },
       etcd: line?.hostsEtcd ? describeEtcdDisk(line, forecast, check) : undefined
     };
   });
