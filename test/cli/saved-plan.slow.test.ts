@@ -58,7 +58,7 @@ describe("a plan file from 0.8.0", () => {
   test.each([
     ["7 servers of 32 cores, 256 GiB", metal3],
     ["Observability on 3 nodes", vsphere],
-    ["Control plane on disks of 94 GiB", acm]
+    ["Control plane on disks of 100 GiB", acm]
   ])("says that it was saved with %s, and the printed flags restore its hardware", async (saved, text) => {
     const {said} = await open(text);
     expect(said.join("\n")).toContain(`Saved with ${saved}`);
