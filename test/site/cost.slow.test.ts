@@ -54,8 +54,8 @@ describe("the Cost page", () => {
     const text = await page.locator("#observablehq-main > :not(#prices)").allTextContents();
     expect(text.join(" ").match(/.{0,40}\$\d.{0,20}/g)).toBeNull();
     expect(await page.locator("#prices caption").textContent()).toContain("(EUR)");
-    // The fee is 90 clusters × $0.10 × 730 hours × 0.92.
-    expect(await readHeadline(page)).toContain("managed control plane fees (€6,044/month");
+    // The fee is the first order's 99 clusters × $0.10 × 730 hours × 0.92.
+    expect(await readHeadline(page)).toContain("managed control plane fees (€6,649/month");
     expect(amountIn((await page.locator("#lines tfoot").textContent()) ?? "")).toBe(monthly);
 
     const years = await readTableAmounts(page, "Cost by year");

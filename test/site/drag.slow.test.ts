@@ -83,7 +83,8 @@ function readFigures(page: Page, isSettled = false): Promise<string[]> {
   return page.evaluate((includesAll) => {
     const figures: string[] = [];
     const read = (element: Element, path: string) => {
-      if (!includesAll && element.ariaBusy === "true" && Number(getComputedStyle(element).opacity) < 1) return;
+      const isDimmed = () => element.closest("[aria-busy=true]") && Number(getComputedStyle(element).opacity) < 1;
+      if (!includesAll && isDimmed()) return;
 
       const texts = [...element.childNodes].flatMap((node) => (node instanceof Text ? node.data : []));
       const text = element instanceof HTMLInputElement ? element.value : texts.join("");
@@ -287,7 +288,8 @@ describe("preparing stops", () => {
 });
 
 test("the heap stops growing as a slider moves", async () => {
-  const {page} = await visit("?clusters=400&machines=8000");
+  // Prepared stops fill a cache of fixed size, at a pace that depends on the idle time.
+  const {page} = await visit("?clusters=400&machines=8000", {prepare: holdStops});
   const session = await page.context().newCDPSession(page);
   await page.getByRole("slider").first().focus();
 

@@ -4,6 +4,8 @@
 import {csvParse, sum} from "d3";
 import type {Page} from "playwright-core";
 import {expect, inject, test} from "vitest";
+import {toFlagName} from "../../src/lib/inputs/scenario/fields.js";
+import {modernizeLegacyFlagName} from "../../src/lib/inputs/scenario/flag-names.js";
 import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-defaults.js";
 import {addMonths, formatShortMonth, getFirstDayOfNextMonth} from "../../src/lib/model/base/forecast-dates.js";
 import {commandOutput} from "../support/cli-files.js";
@@ -59,7 +61,7 @@ function expectOneValue(valuesByPlace: Readonly<Record<string, unknown>>): void 
 
 async function readCli(query: string) {
   const flags = [...new URLSearchParams(query)].flatMap(([key, value]) => [
-    `--${key.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`,
+    `--${modernizeLegacyFlagName(toFlagName(key))}`,
     value
   ]);
   const run = (command: string) => commandOutput([...command.split(" "), "--today", TODAY, ...flags]);

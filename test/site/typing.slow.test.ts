@@ -168,6 +168,7 @@ describe("a reload keeps", () => {
   test("the rationale that is being typed", async () => {
     const {page} = await visit("pages/memo");
     await page.getByLabel("Rationale").pressSequentially("Agreed");
+    await page.waitForTimeout(3 * TYPING_PAUSE_MS);
     await page.reload();
     await expect.poll(() => page.getByLabel("Rationale").inputValue()).toBe("Agreed");
   });
@@ -210,7 +211,7 @@ test("after an approval, a price and a server apply to later orders, and the ord
   const row = page.locator(".purchases tbody tr").first();
   await row.getByText("For later orders:").waitFor();
 
-  await retype(row.getByRole("textbox"), "$18,000");
+  await retype(row.getByRole("textbox", {name: /^Price/}), "$18,000");
   await waitForCurrentResults(page);
   expect(await row.textContent()).toContain("$21,500");
   expect(await downloadText(page, "Purchase list")).toMatch(/,4,servers,21500,Once,86000,/);

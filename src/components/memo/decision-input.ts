@@ -104,7 +104,7 @@ export function createDecisionRationaleInput(): HTMLElement & {readonly value: s
 const NEARLY_FULL = 0.8;
 
 /**
- * Saves a box's text as it is typed, so that a reload keeps it, and makes the whole edit one undo step. Returns the
+ * Saves a box's text twice a second while it is typed, so that a reload keeps it, and makes the whole edit one undo step. Returns the
  * note that shows the length limit.
  *
  * @param isReady whether the text can be saved before the user leaves the box
@@ -120,10 +120,8 @@ function saveWhileTyping(box: HTMLTextAreaElement, read: () => Partial<MemoText>
     endTyping ??= findScenarioStore()?.beginTyping();
     timer ??= setTimeout(save, TYPING_PAUSE_MS);
   });
-  addEventListener("beforeunload", () => timer && save());
 
   function save(): void {
-    clearTimeout(timer);
     timer = undefined;
     if (isReady()) findScenarioStore()?.setMemo(read());
   }
