@@ -98,7 +98,7 @@ function listHardwareRows(sheet: ComparisonSheet): Row[] {
   const createRow = (id: string, label: string, getCount: (figures: ColumnFigures) => number): Row => ({
     id,
     label,
-    isLive: true,
+    isLive: id !== "servers",
     cells: listCells(sheet, (figures) => ({text: formatNumber(getCount(figures)), value: getCount(figures)}))
   });
   return [

@@ -76,10 +76,12 @@ export const getTcoLabel = (sheet: ComparisonSheet): string => {
 /** Lists the rows that are always shown. A row that does not apply is left out. */
 export function listMainRows(sheet: ComparisonSheet): Row[] {
   const hasRegions = sheet.regions.length > 1;
+  // The server is chosen for the whole forecast, so its count can change once a drag ends.
+  const buysServers = Boolean(getSelectedColumn(sheet).figures?.servers);
   return [
     createTcoRow(sheet),
     ...listWorkloadRows(sheet),
-    {id: "hardware", label: "Hardware", isLive: true, cells: listCells(sheet, describeHardware)},
+    {id: "hardware", label: "Hardware", isLive: !buysServers, cells: listCells(sheet, describeHardware)},
     ...(hasRegions
       ? [createWanRow(sheet), createRoundTripRow(sheet), createRegionFailureRow(sheet)]
       : [createClusterFailureRow(sheet)]),
