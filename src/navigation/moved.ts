@@ -4,7 +4,7 @@
 export const movedPages: Readonly<Record<string, string>> = {
   growth: "orders#forecast",
   uncertainty: "cost#uncertainty",
-  compare: "memo#figures",
+  compare: "memo#options",
   tour: "memo#order",
   sources: "measurements#sources",
   operations: "configuration#troubleshooting",

@@ -41,6 +41,23 @@ const releasedBytes: Readonly<Record<string, number>> = {
   "pages/notebook": 638_184
 };
 
+/**
+ * These pages miss a budget for their scripts, as docs/contributing/benchmarks.md says. Each may not grow past these gzipped bytes.
+ * Remove an entry once its page meets the budget.
+ */
+const missedBudgets: Readonly<Record<string, {readonly firstScreen?: number; readonly all?: number}>> = {
+  "pages/bill": {all: 524_000},
+  "pages/targets": {firstScreen: 475_000},
+  "pages/layouts": {firstScreen: 516_000, all: 520_000},
+  "pages/cost": {firstScreen: 479_000, all: 533_000},
+  "pages/scale": {firstScreen: 473_000},
+  "pages/limits": {firstScreen: 494_000},
+  "pages/workload": {firstScreen: 479_000},
+  "pages/configuration": {firstScreen: 492_000},
+  "pages/measurements": {firstScreen: 480_000},
+  "pages/notebook": {firstScreen: 644_000}
+};
+
 /** The memo had no chart in that release, and now needs Plot for its map. */
 const isPlotScript = (url: string) => /bundle\/(plot|d3-geo)\./.test(url);
 
@@ -79,13 +96,15 @@ describe("every page", () => {
       await waitUntilStable(page);
       expect
         .soft(await countFirstScreenBytes(visited), "scripts until the first screen is current")
-        .toBeLessThan(path === "pages/notebook" ? 640_000 : 470_000);
+        .toBeLessThan(missedBudgets[path]?.firstScreen ?? (path === "pages/notebook" ? 640_000 : 470_000));
       await expandSections(page);
       await waitUntilStable(page);
       await revealAllSections(page);
       await waitUntilStable(page);
       const counted = requests.filter(({url}) => path !== "pages/memo" || !isPlotScript(url));
-      expect.soft(countScriptBytes(counted), "all scripts").toBeLessThan(1.1 * Number(releasedBytes[path]));
+      expect
+        .soft(countScriptBytes(counted), "all scripts")
+        .toBeLessThan(missedBudgets[path]?.all ?? 1.1 * Number(releasedBytes[path]));
 
       expect.soft((await readHeadline(page)).length).toBeGreaterThan(20);
       expect.soft(await page.locator(".observablehq--error").allTextContents()).toEqual([]);

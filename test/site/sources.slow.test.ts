@@ -3,7 +3,9 @@ import {goTo, openAll, visit} from "./browser.js";
 
 describe("the comparison with the NKP scaling guide", () => {
   test("matches the BOM's cost and can add the scaling guide's components to the plan", async () => {
-    const {page, problems} = await visit("pages/bill?clusters=900&machines=22500&regions=a,b,c&currency=EUR:0.92");
+    const {page, problems} = await visit(
+      "pages/bill?clusters=900&machines=22500&regions=a,b,c&currency=EUR:0.92&sizedFor=today"
+    );
     const monthly = '[data-explain="cost.eachMonth.plan"]';
     const inBom = await page.locator(`#nodes tfoot ${monthly}`).textContent();
     await goTo(page, "Sources");

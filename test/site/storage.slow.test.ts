@@ -80,14 +80,14 @@ describe("the license note", () => {
   test("leads from the Overview to the license prices, and disappears once all are entered", async () => {
     const {page} = await visit("?clusters=300");
     await page
-      .getByRole("link", {name: /^no .*licenses/})
+      .getByRole("link", {name: /^before .*licenses/})
       .first()
       .click();
     await page.locator("#not-included").getByRole("heading").first().waitFor();
 
     const licensed = await visit("?clusters=300&prices=onprem/licence-usd-per-core:350&licences=managementVcpu:70");
     await licensed.page.locator(".key-figures").waitFor();
-    expect(await licensed.page.getByRole("link", {name: /^no .*licenses/}).count()).toBe(0);
+    expect(await licensed.page.getByRole("link", {name: /^before .*licenses/}).count()).toBe(0);
   });
 });
 

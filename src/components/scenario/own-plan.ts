@@ -57,7 +57,13 @@ export function followTypedCounts(store: ScenarioStore): TypedCounts {
   const listPlans = () => [store.value, store.baseline];
 
   function apply(key: CountKey, count: number | undefined, applyAlone: () => string): string {
-    if (!pair || key in pair.finished || pair.plans.some((plan, index) => plan !== listPlans()[index]))
+    // A machine count that was typed first stays while the cluster count is corrected, so that going back restores the plan.
+    const isCorrection = key === "clusters" && !pair?.example && Object.keys(pair?.finished ?? {})[0] === "machines";
+    if (
+      !pair ||
+      (key in pair.finished && !isCorrection) ||
+      pair.plans.some((plan, index) => plan !== listPlans()[index])
+    )
       pair = {example: store.differsFromBaseline ? undefined : findExample(store), finished: {}, plans: []};
 
     const problem = count === undefined ? applyAlone() : applyCounts(pair, key, count, applyAlone);
