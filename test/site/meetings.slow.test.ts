@@ -15,6 +15,7 @@ test.each([
   "Bank; page BOM; clusters 800; back; page BOM; undo; check start",
   "Retailer; add-row; machines 20000; check reverse-later",
   "Bank; machines 10620; clusters 310; check reverse-later",
+  "Bank; machines 10620; page BOM; clusters 310; check reverse-later",
   "Insurer; answer license=190; check undo; confirm server; check link; check files",
   "Example; clusters 40; answer chargeback=12; check undo; check link; check files",
   "Bank; method NKP guide; clusters 525; approve",

@@ -11,8 +11,14 @@ const scale = (value = 1, factors: readonly number[]) =>
 const typeInto =
   (id: string): Action["run"] =>
   async (meeting, count) => {
+    const machines = await meeting.find("#field-machines").inputValue();
     const old = await meeting.enter(meeting.find(id), count);
-    meeting.reverse = () => meeting.enter(meeting.find(id), old);
+    // Machines and then clusters are typed as one fleet, so going back takes both counts too.
+    const isPair = id !== "#field-machines" && meeting.steps.at(-2)?.startsWith("machines ");
+    meeting.reverse = async () => {
+      await meeting.enter(meeting.find(id), old);
+      if (isPair) await meeting.enter(meeting.find("#field-machines"), machines);
+    };
   };
 
 async function inTable<Result>(meeting: Meeting, work: () => Promise<Result>): Promise<Result> {
