@@ -191,7 +191,7 @@ test.each(["bom", "purchases", "storage", "network"])(
   "the %s table has every number as text and as Markdown",
   async (table) => {
     // Only the CSV file has the expected load and the guide's targets, which are too wide for a page or a terminal.
-    const isLoad = (heading: string) => /^(Total peak|Block size|Average (GET|PUT)|NKP guide)/.test(heading);
+    const isLoad = (heading: string) => /^((Total|Expected) peak|Block size|Average (GET|PUT)|NKP guide)/.test(heading);
     const numbers = (await read(bank, table))
       .flatMap((row) => Object.entries(row).flatMap(([heading, cell]) => (isLoad(heading) ? [] : Number(cell))))
       .filter(Boolean);
