@@ -25,7 +25,7 @@ export const conditions = {
   current: `document.querySelector(".key-figures")?.textContent.includes("…") === false
     && document.querySelector("#steps svg")
     && isScreenCurrent()`,
-  layouts: `document.querySelector(".layouts .bar-meter") && document.querySelector("#failures table") && isScreenCurrent()`,
+  layouts: `document.querySelector(".layouts .bar-meter, .sheet [data-row=tco] td") && document.querySelector("#failures table") && isScreenCurrent()`,
   cost: `document.querySelector("#books table") && isScreenCurrent()`,
   complete: `document.querySelector("main.has-scenario table") && isScreenCurrent()`,
   bars: `document.querySelector(".stops i") && !document.querySelector(".stops .outdated")`,
