@@ -3,6 +3,7 @@
 import {pairs, range} from "d3-array";
 import * as fc from "fast-check";
 import {expect, test} from "vitest";
+import {forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {planBom} from "../../src/lib/model/plan/bom-plan.js";
 import {referenceCases} from "../answers/cases.js";
@@ -76,4 +77,30 @@ test("the Controllers tier of a Metal3 fleet stays once a drag has added it", ()
   });
   expect(hasTier).toEqual(hasTier.toSorted());
   expect(new Set(hasTier).size).toBe(2);
+});
+
+const halves = (...names: string[]) => names.map((name) => ({name, share: 0.5}));
+const onServers = {clusters: 140, machines: 3_080, platform: "argo-cd", hosts: "new", centraliseMetrics: true} as const;
+
+/** The TCO of these fleets is sensitive to the timing of a management cluster, or to the size of a pool's nodes. */
+const sensitive: SizedInput[] = [
+  {...onServers, provider: "vsphere", regions: halves("Frankfurt", "Dublin")},
+  {...onServers, provider: "proxmox"},
+  {clusters: 1_750, machines: 35_000, provider: "metal3", server: ["48x384:3.84TB"]},
+  {
+    clusters: 1_146,
+    machines: 22_920,
+    provider: "gcp",
+    platform: "flux",
+    regions: halves("us-central1", "europe-west1"),
+    survive: "management-cluster"
+  }
+];
+
+test.each(sensitive)("the TCO never falls by over 5% in a drag of %j", (input) => {
+  const stops = range(31).map((step) => {
+    const stop = resize(input, Math.round((input.clusters / 2) * 4 ** (step / 30)));
+    return {clusters: stop.clusters, tco: forecastGrowth(stop, getCatalog(stop), "2027-01-12").money?.tco ?? 0};
+  });
+  expect(pairs(stops).filter(([before, after]) => !(after.tco > 0.95 * before.tco))).toEqual([]);
 });

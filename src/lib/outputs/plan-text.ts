@@ -20,6 +20,7 @@ import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {describeCapacity, describeSupportedFleet, formatForecastSummaryParagraph} from "../analyses/growth/headline.js";
 import {describeLateDelivery} from "../analyses/growth/late-delivery.js";
 import {describeNextOrder, describeOrders} from "../analyses/growth/next-order.js";
+import {describeServerWithoutLicense} from "../analyses/growth/nominal-license.js";
 import {buildOrderBom} from "../analyses/growth/order-bom.js";
 import {getBomRunway, getPoolCapacity, getRunway} from "../analyses/growth/runway.js";
 import {describeChangeSinceApproval} from "../analyses/growth/since-approval.js";
@@ -136,8 +137,10 @@ export function formatPlanReport(
   );
   const bom = buildOrderBom({bomPlan, money: forecast?.money});
   const reserve = forecast && formatHardwareToReserveNow(forecast);
+  const otherServer = forecast && describeServerWithoutLicense(forecast, catalog);
   const bomNotes = [
     reserve ? wrapText(reserve) : "",
+    otherServer ? wrapText(convertDollarAmountsInText(otherServer, bom.currency)) : "",
     ...(details ? listBomNotes(bomPlan, bom, catalog, forecast?.growth.today) : [])
   ];
 
