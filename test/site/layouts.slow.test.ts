@@ -81,7 +81,9 @@ describe("the Layouts page", () => {
     await page.keyboard.press("Tab");
 
     await openPage("Overview");
-    expect(await readHeadline(page)).toMatch(/in 2 regions One management cluster per region/);
+    // In a what-if, the lead ends up judging the baseline's order, and the rail names the layout.
+    await expect.poll(() => readHeadline(page)).toMatch(/in 2 regions .* The baseline's \d+ instances do not cover/);
+    await expect.poll(() => page.locator(".rail-facts").textContent()).toMatch(/Option\s*Regional/);
     await openPage("Decision memo");
     expect(await page.getByRole("textbox", {name: "Rationale"}).inputValue()).toBe("Smaller blast radius");
     expect(problems).toEqual([]);
