@@ -44,6 +44,42 @@ describe("WebWorkerRequestQueue", () => {
     expect(posted).toEqual([{id: 1}, {cancel: true}, {id: 1}]);
   });
 
+  describe("after a failed download", () => {
+    /** Creates a queue whose workers reply only when the test says so. */
+    function createQueue() {
+      const workers: {onmessage: (event: object) => void; onerror: () => void}[] = [];
+      const queue = new WebWorkerRequestQueue(() => {
+        const worker = {onmessage() {}, onerror() {}, postMessage() {}, terminate() {}};
+        workers.push(worker);
+        return worker as unknown as Worker;
+      });
+      const answer = queue.request("keyFigures", {});
+      const reply = async (index: number, data: object) => {
+        await Promise.resolve();
+        workers[index]?.onmessage({data});
+      };
+      return {workers, answer, reply};
+    }
+    const failure = {problem: "Failed to fetch dynamically imported module"};
+
+    test("asks a new worker, and ignores the old one", async () => {
+      const {workers, answer, reply} = createQueue();
+      await reply(0, failure);
+      await reply(0, {isCanceled: true});
+      workers[0]?.onerror();
+      await reply(1, {answer: "done"});
+      expect(await answer).toBe("done");
+    });
+
+    test("reports a second failure", async () => {
+      const {workers, answer, reply} = createQueue();
+      await reply(0, failure);
+      await reply(1, failure);
+      await expect(answer).rejects.toThrow(failure.problem);
+      expect(workers).toHaveLength(2);
+    });
+  });
+
   test("caches the step of a drag only if the slider is released on it", async () => {
     const {worker, received} = createEchoWorker();
     const queue = new WebWorkerRequestQueue(() => worker);

@@ -4,6 +4,8 @@
 const LOAD_FAILURE =
   /failed to fetch|networkerror|\bload failed|dynamically imported module|importing a module script|unable to load file|could not (be )?load/i;
 
+export const isLoadFailure = (error: unknown): boolean => LOAD_FAILURE.test(String(error));
+
 const PAGE_MESSAGE = "The data for this page could not be loaded. Your settings are preserved in the URL.";
 const ACTION_MESSAGE =
   "This feature could not be loaded. Check your connection, or reload the page if the site was updated.";
@@ -18,7 +20,7 @@ let banner: HTMLElement | undefined;
  * which the caller must handle.
  */
 export function reportLoadFailure(error: unknown, subject?: string): boolean {
-  if (!LOAD_FAILURE.test(String(error))) return false;
+  if (!isLoadFailure(error)) return false;
 
   // One failed download can be reported several times, in any order. The report that names it wins.
   if (subject || !resultsMessage)
@@ -29,7 +31,7 @@ export function reportLoadFailure(error: unknown, subject?: string): boolean {
 
 /** Offers to reload the page, if `error` means that the code for a click could not be downloaded. Returns whether it does. */
 export function reportActionFailure(error: unknown): boolean {
-  if (!LOAD_FAILURE.test(String(error))) return false;
+  if (!isLoadFailure(error)) return false;
   hasFailedAction = true;
   updateBanner();
   return true;

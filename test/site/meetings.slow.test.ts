@@ -19,6 +19,7 @@ test.each([
   "Insurer; answer license=190; check undo; confirm server; check link; check files",
   "Example; clusters 40; answer chargeback=12; check undo; check link; check files",
   "Bank; method NKP guide; clusters 525; approve",
+  "Bank; confirm metrics; approve; page BOM; hardware Bare metal",
   "Bank; add-option AWS (3-year commitment); clusters 500; use-option 2; check undo; check sheet; check link",
   "Insurer; growth-model linear; keep-option; rename-option 1; check sheet; remove-option 2; check sheet; page Overview; check files"
 ])("%s", async (script) => {

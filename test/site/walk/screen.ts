@@ -48,7 +48,17 @@ export async function waitUntilIdle({scope, timeout}: {scope: string; timeout: n
     const isLoading = required.some((selector) => !document.querySelector(selector)?.textContent.trim());
     const busy = isLoading ? document.body : [...document.querySelectorAll(markers)].find(isShown);
     calm = busy || address !== location.href ? 0 : calm + 1;
-    if (busy && Date.now() > end) return `${busy.id || busy.className}: ${busy.textContent.slice(0, 80)}`;
+    if (!busy || Date.now() < end) continue;
+
+    // Cells run in animation frames, so a browser that stops painting also leaves them dimmed.
+    const frames = await new Promise((resolve) => {
+      requestAnimationFrame(() => resolve(""));
+      setTimeout(resolve, 5_000, "The browser paints no frames.");
+    });
+    const banner = document.querySelector(".unloaded")?.textContent;
+    return [`${busy.id || busy.className}: ${busy.textContent.slice(0, 80)}`, banner, frames]
+      .filter(Boolean)
+      .join(" | ");
   }
   return "";
 }
