@@ -43,7 +43,10 @@ export const entryLabelsBySetting = {
     controlPlaneGiB: "Control plane RAM (GiB)",
     workerGiB: "Worker RAM (GiB)",
     etcdQuotaGiB: "etcd quota (GiB)",
-    workloadClusters: "Workload clusters"
+    workloadClusters: "Workload clusters",
+    etcdDbMB: "Measured etcd database (MB)",
+    etcdGrowthMB: "Measured etcd growth (MB per month)",
+    snapshotYear: "Time of the measurement (year)"
   },
   measured: Object.fromEntries(
     metricKeysMeasurableWithoutPrometheus.map((name) => [name, predictedLoadMetricDefinitions[name].label])
