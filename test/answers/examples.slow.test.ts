@@ -249,7 +249,7 @@ describe("a standby that is larger than the other management cluster in its regi
     {name: "us", share: 0.8}
   ];
   const fleet = {clusters: 800, regions, layout: "regional", failoverReserve: "standby"} as const;
-  const plan = openPlan({...fleet, sizedFor: "today"}, TODAY);
+  const plan = openPlan(fleet, TODAY);
   const countWorkers = ({bom}: OpenPlan) =>
     bom().ordered.bill.flatMap(({role, nodes}) => (role === "platform" ? nodes.plan : []));
 
