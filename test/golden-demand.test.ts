@@ -40,14 +40,14 @@ const has =
     keys.every((key) => key in input);
 const readNumber = (input: Values, key: string) => input[key] ?? Number.NaN;
 
-/** Returns a case's fleet in one management cluster, with the 500-cluster cap that the cases assume. */
+/** Returns a case's fleet in one management cluster. The cases assume a cap of 500 clusters, and no objects of NKP. */
 function buildScenario(input: Values): ScenarioInput {
   const clusters = readNumber(input, "clusters");
   const machines =
     "workers" in input && "cp" in input
       ? clusters * (readNumber(input, "cp") + readNumber(input, "workers"))
       : readNumber(input, "cp_machines") + readNumber(input, "workers");
-  return {clusters, machines, layout: "single", policyCap: 500};
+  return {clusters, machines, layout: "single", policyCap: 500, tenants: {nkp: 0}};
 }
 
 describe("calculated sizing, compared with published values,", () => {

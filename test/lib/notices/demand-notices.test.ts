@@ -72,7 +72,7 @@ describe("plan() messages about capacity limits", () => {
   });
 
   test("name the limit that required extra management clusters, not the most utilized limit", () => {
-    const planned = plan({growthPercent: 0, clusters: 15_000, machines: 300_000, capiVersion: "v1.4"}, catalog);
+    const planned = plan({growthPercent: 0, clusters: 15_000, machines: 375_000, capiVersion: "v1.4"}, catalog);
     const {limits, management} = planned;
     const notices = listNotices(planned);
     expect(limits[0]).toMatchObject({id: "client-wave", status: "over"});

@@ -225,6 +225,8 @@ export function checkObjectCount(
   subject: string,
   context: ClusterContext
 ): CapacityLimitUsage {
+  if (kind.endsWith(".kommander.d2iq.io")) return compareWithNkpBenchmark(objects, subject, context);
+
   const id = "objects-per-type";
   return (
     checkObjectCountAgainstBenchmarkMax(kind, objects, subject, context) ??
@@ -239,9 +241,32 @@ export function checkObjectCount(
   );
 }
 
+/** Compares NKP's most numerous resource type with its tested maximum. Returns `undefined` without NKP's objects. */
+export function checkNkpObjects({demand, context}: CountLimitCheckInput): CapacityLimitUsage | undefined {
+  const nkp = listApiLoadPerNonCapiOperator(demand, context).find(({id}) => id === "nkp");
+  if (!nkp) return undefined;
+
+  const type = "HelmReleaseStatus";
+  const share = context.rule("nkp-largest-type-share");
+  return compareWithNkpBenchmark(
+    figure(`${type} objects`, "objects", percentOfTotalFormula, share, nkp.objects),
+    type,
+    context
+  );
+}
+
+function compareWithNkpBenchmark(objects: ModelValue, type: string, context: ClusterContext): CapacityLimitUsage {
+  const id = "nkp-objects";
+  const usable = context.limit(id);
+  return createCapacityLimitUsage(id, createExactLowLikelyHigh(objects), usable, "objects", context, {
+    of: type,
+    usable
+  });
+}
+
 /**
  * Returns the utilization of the per-type limit (object count or total size) for the custom resource type that is
- * closest to it.
+ * closest to it. NKP's types have a limit of their own.
  */
 export function checkPerCrdLimits(checkInput: CountLimitCheckInput): CapacityLimitUsage | undefined {
   const byCount = "objects-per-type";
@@ -249,7 +274,9 @@ export function checkPerCrdLimits(checkInput: CountLimitCheckInput): CapacityLim
   const {demand, context} = checkInput;
   const clusterApiUsage = checkClosestType(checkInput, byCount, byBytes);
 
-  const operatorTypes = listApiLoadPerNonCapiOperator(demand, context).flatMap((load) => splitByType(load, context));
+  const operatorTypes = listApiLoadPerNonCapiOperator(demand, context)
+    .filter(({id}) => id !== "nkp")
+    .flatMap((load) => splitByType(load, context));
   const others = operatorTypes.flatMap(({id, label: subject, objects, megabytes}) => {
     const count = checkObjectCount(id, objects, subject, context);
     // A benchmark of an object count also covers the size of those objects.

@@ -20,7 +20,7 @@ const planSingleCluster = (input: ScenarioInput) => {
 
 describe("the management cluster load model", () => {
   test("matches a hand calculation for 500 clusters of 20 machines", () => {
-    const demand = planSingleCluster({clusters: 500, machines: 10_000});
+    const demand = planSingleCluster({clusters: 500, machines: 10_000, platform: "cluster-api"});
     expect(demand.objects.likely).toBe(49_500);
     expect(demand.customResources.likely).toBe(35_000);
     // The terms are the cluster's custom resources, its MachineDeployment's resources, and Secrets and similar

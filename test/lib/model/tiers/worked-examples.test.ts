@@ -189,7 +189,7 @@ describe("the nodes of a pool", () => {
 
   test("have slots for 400 pods: 500 with headroom / (110 − 2 network pods) = 4.6, plus a spare", () => {
     const groups = [300, 100].map((podCount) => ({...pods("summed", 1, 1), podCount}));
-    const slots = countPodSlots(groups, false, 110, 400, context);
+    const slots = countPodSlots(groups, false, {perNode: 110}, 400, context);
     expect(slots?.requiredNodes).toBe(6);
   });
 });

@@ -25,6 +25,7 @@ export const entryLabelsBySetting = {
     "argo-cd": "Argo CD",
     flux: "Flux",
     fleet: "Rancher Fleet",
+    nkp: "NKP",
     ocm: "Open Cluster Management",
     own: "Custom operators"
   },

@@ -50,6 +50,7 @@ const overridableTables = {
     "cores memoryGiB storageGB coresPerCluster memoryGiBPerCluster coresPerObject memoryGiBPerObject memoryGiBPerMachine"
   ),
   componentPods: table("pods", "platform/pods.csv", "pods podsPerCluster"),
+  platformWrites: table("writes", "platform/writes.csv", "writesPerSecond writesPerClusterHour"),
   watchers: table("cache", "platform/watchers.csv", "likely"),
   makerSizes: table("vendor-size", "platform/sizes.csv", "vcpu memoryGiB storageGB"),
   platformUse: table("platform-usage", "platform/use.csv", "cores memoryGiB etcdDbMB"),
