@@ -101,6 +101,9 @@ authority() {
 }
 authority authority thanos-ca
 authority writers metrics-writers-ca
+((if hasGoogleKey)) for name in "${!OBJECT_STORE_SERVICE_ACCOUNT@}"; do # the key's JSON must fit on one line of the Secret
+((if hasGoogleKey))   export "$name=${!name//[$'\r\n']/}"
+((if hasGoogleKey)) done
 ((if !hasResidency)) if [[ -e object-store/secret.yaml ]]; then envsubst <object-store/secret.yaml | "${apply[@]}" -f -; fi
 ((if hasResidency)) envsubst <"$secret" | "${apply[@]}" -f -
 if [[ ! -e $agent ]]; then exit; fi

@@ -161,3 +161,15 @@ describe("the folders of a hybrid fleet", () => {
     expect(read("variables.sh")).toMatch(/^provider=aws$/m);
   });
 });
+
+test.each(["\n", "\r\n"])("a Google key with the line break %j gives a valid Secret", (lineBreak) => {
+  const away = createFolder("mc2", createFleet("gcp", "vsphere"));
+  const key = {type: "service_account", private_key: "first\nsecond\n"};
+  const substitute = `envsubst() {
+    local text; text=$(cat)
+    printf '%s' "\${text/'\${OBJECT_STORE_SERVICE_ACCOUNT}'/"$OBJECT_STORE_SERVICE_ACCOUNT"}" >"$STATE/first/secret"
+  }; export -f envsubst`;
+  const env = {OBJECT_STORE_SERVICE_ACCOUNT: JSON.stringify(key, null, 2).replaceAll("\n", lineBreak)};
+  expect(away.run(`${substitute}; ./metrics.sh`, env).status).toBe(0);
+  expect(JSON.parse(readBucket(away.readClusterState("secret")).config.service_account)).toEqual(key);
+});

@@ -18,7 +18,7 @@ import {
   listMetricsSites,
   listUsedBuckets
 } from "./ingestion.js";
-import {formatObjectStoreFolder, generateObjectStoreFiles} from "./object-store.js";
+import {formatObjectStoreFolder, generateObjectStoreFiles, usesGoogleKey} from "./object-store.js";
 import {generateReceiveFiles, generateWorkloadAlerts} from "./receive.js";
 import {generateBucketComponents} from "./thanos-global.js";
 import {renderThanosFlags} from "./thanos-workload.js";
@@ -48,6 +48,7 @@ function generateSetupScript(context: ConfigAndAlertGenerationInputs): ConfigFil
   const params = {
     api: resolveCapiObjectApiVersion(context).version,
     hasReceive,
+    hasGoogleKey: usesGoogleKey(context),
     hasHostGroups: hasIngesterGroups("group", context),
     smallSites: hasReceive && toPattern(sites.filter(({receive}) => !receive)),
     hasResidency: regional.length > 0,
