@@ -6,6 +6,7 @@ import {getDiskSizeGiB} from "../analyses/bom/disk-targets.js";
 import {describeEndpointCost} from "../analyses/bom/endpoints.js";
 import {sumBomLines} from "../analyses/bom/groups.js";
 import {describeTiersOmittedByInstaller} from "../analyses/bom/installer-support.js";
+import {listMetricsPoolNotes} from "../analyses/bom/metrics-notes.js";
 import {describeEtcdDiskTargets, describePrerequisites} from "../analyses/bom/prerequisites.js";
 import {describeGuideGap} from "../analyses/compare/guide-gap.js";
 import {stateBiggestRisk} from "../analyses/decision/caveats.js";
@@ -406,7 +407,12 @@ function nodeUtilizationSection(bomPlan: BomPlan, catalog: Catalog): string {
     formatPoolCapacity(findPoolCapacity(row, capacity, plan, catalog))
   ]);
   const headings = ["NODE POOL", "NODES", "CPU (HIGH\nESTIMATE)", "MEMORY (HIGH\nESTIMATE)", "WORKLOAD\nCLUSTERS"];
-  return formatTitledSection("Node utilization with one node down (N+1)", formatTerminalTable(headings, rows));
+  const notes = listMetricsPoolNotes(plan, catalog);
+  return formatTitledSection(
+    "Node utilization with one node down (N+1)",
+    formatTerminalTable(headings, rows),
+    formatBulletList(notes)
+  );
 }
 
 function limitsSection({limits, scenario}: Plan): string {

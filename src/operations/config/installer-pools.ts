@@ -4,9 +4,10 @@ import {isOmittedByNkpInstaller} from "../../lib/analyses/bom/installer-support.
 import {getBundledScriptOrManifest} from "../../lib/inputs/catalog/flags.js";
 import {bomTiers, getBomTierContainingRole, includesBomTier} from "../../lib/inputs/tiers/registry.js";
 import {formatBashArray} from "./config-file.js";
-import {type ConfigGenerationInputs, findPlatformInstaller} from "./context.js";
-import {isWorkerPool, listNodePools, type NodePool} from "./node-pools.js";
-import {findMaxPods} from "./pod-limit.js";
+import {type ConfigGenerationInputs, findPlatformInstaller, needsManualInstall, toKubernetesSlug} from "./context.js";
+import {splitCommonAndThanosNodePools} from "./management-overlays.js";
+import {listNodePools, type NodePool} from "./node-pools.js";
+import {findLargerPodNetwork, findMaxPods} from "./pod-limit.js";
 
 /** Returns one pool per BOM line that the installer builds. `nkp create nodepool nutanix` has no flag for taints. */
 export function listInstallerNodePools(context: ConfigGenerationInputs): NodePool[] {
@@ -29,17 +30,31 @@ export function listTiersOmittedByInstaller({plan}: ConfigGenerationInputs): str
 export function formatInstallerNodePools(context: ConfigGenerationInputs): {sizeFlags: string; addedPools: string} {
   const pools = listInstallerNodePools(context);
   const controlPlane = pools.find(({role}) => role === "control-plane");
-  const workers = pools.filter(isWorkerPool);
+  const workers = splitCommonAndThanosNodePools(context).common;
+  const podNetwork = findLargerPodNetwork(context);
   const initial = workers.find(({role}) => role === "platform") ?? workers[0];
   const added = workers.filter((pool) => pool !== initial);
 
   return {
     sizeFlags: formatBashArray([
       ...(controlPlane ? [formatSizeFlags("--control-plane-", controlPlane)] : []),
-      ...(initial ? [formatSizeFlags("--worker-", initial)] : [])
+      ...(initial ? [formatSizeFlags("--worker-", initial)] : []),
+      ...(podNetwork ? [`--kubernetes-pod-network-cidr ${podNetwork}`] : [])
     ]),
-    addedPools: formatBashArray(added.map((pool) => `"${pool.role} ${formatSizeFlags("--", pool)}"`))
+    addedPools: formatBashArray(added.map(formatAddedPool))
   };
+}
+
+const formatAddedPool = (pool: NodePool): string => `"${pool.role} ${formatSizeFlags("--", pool)}"`;
+
+/** Returns the lines of up.sh that add the Thanos pools to the management clusters that host them. */
+export function formatInstallerThanosPools(context: ConfigGenerationInputs): string[] {
+  if (!findPlatformInstaller(context) || needsManualInstall(context)) return [];
+  return splitCommonAndThanosNodePools(context).hosts.flatMap(({siteId, pools}) => [
+    `if [[ \${site##*/} == ${toKubernetesSlug(siteId)} ]]; then`,
+    ...pools.map((pool) => `  node_pools+=(${formatAddedPool(pool)})`),
+    "fi"
+  ]);
 }
 
 function formatSizeFlags(prefix: string, {count, vcpu, memoryGiB, rootDisk}: NodePool): string {

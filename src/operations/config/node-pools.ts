@@ -171,7 +171,10 @@ function chooseDisks(
 
   const minGiB = Math.max(
     getSystemDiskSizeParameter(context.catalog).value,
-    (line.managementCluster && line.role !== "etcd" && findPlatformInstaller(context)?.rootDiskGiB) || 0,
+    ((line.managementCluster || isThanosPool(line)) &&
+      line.role !== "etcd" &&
+      findPlatformInstaller(context)?.rootDiskGiB) ||
+      0,
     resolveInfrastructureProviderTemplates(context)?.minDiskGB ?? 0
   );
   const isIncludedInInstance = disk?.usdPerMonth === 0;

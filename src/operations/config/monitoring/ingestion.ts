@@ -18,8 +18,9 @@ import type {ManagementClusterDemand} from "../../../lib/model/demand/demand.js"
 import {usesThanos} from "../../../lib/model/fleet/size-fleet.js";
 import {listManagementClusterDemands} from "../../../lib/model/plan/hardware.js";
 import {sizePrometheusVolumeGB} from "../../../lib/model/tiers/observability/metrics-volumes.js";
-import type {ReceiveComponent} from "../../../lib/model/tiers/observability/receive-pods.js";
+import {estimateLargestRuleSeries} from "../../../lib/model/tiers/observability/mixin-pods.js";
 import {sizeReceivePods} from "../../../lib/model/tiers/observability/receive-pods.js";
+import type {ByReceiveComponent} from "../../../lib/model/tiers/observability/receive-types.js";
 import {runsReceive} from "../../../lib/model/tiers/observability/thanos-receive.js";
 import type {ConfigGenerationInputs, ManagementClusterLocation} from "../context.js";
 import {listFleetLocations} from "../context.js";
@@ -42,7 +43,9 @@ export interface MetricsSite extends ManagementClusterLocation {
   /** The dedicated observability nodes, if there are any. */
   readonly pool: PlanBomLine | undefined;
   /** The pods if the cluster runs Thanos Receive, or `undefined` if its Prometheus pair receives the metrics. */
-  readonly receive: Readonly<Record<ReceiveComponent, PodSize>> | undefined;
+  readonly receive: ByReceiveComponent<PodSize> | undefined;
+  /** The high estimate of the series that one standard alert reads from Thanos Receive. */
+  readonly largestRuleSeries?: number;
   /** The volume of each Prometheus replica. */
   readonly prometheusDiskGB: number;
   /** The volumes of all Prometheus replicas and ingesters. */
@@ -75,7 +78,7 @@ const describeSites = memoize((plan: Inputs["plan"], catalog: Inputs["catalog"])
   });
 });
 
-type SitePods = Pick<MetricsSite, "receive" | "prometheusDiskGB" | "claimedGB">;
+type SitePods = Pick<MetricsSite, "receive" | "largestRuleSeries" | "prometheusDiskGB" | "claimedGB">;
 
 /** Returns the volume capacity on each dedicated node if the user chose its disk, and otherwise 0. */
 function getChosenVolumeGB(pool: PlanBomLine | undefined, {rule}: SizingContext): number {
@@ -107,6 +110,9 @@ function describeReceive(
   const diskGB = Math.max(ingester.diskGB, (chosenGB - prometheusGB) / ingester.replicas);
   return {
     receive: {...pods, ingester: {...ingester, diskGB}},
+    ...(pods["mixin-query"] && {
+      largestRuleSeries: toNumberFromOneSample(estimateLargestRuleSeries(demand, context).high)
+    }),
     prometheusDiskGB: prometheus.diskGB,
     claimedGB: prometheusGB + ingester.replicas * diskGB
   };
@@ -123,7 +129,7 @@ function sizePods(
   demand: ManagementClusterDemand,
   pool: PlanBomLine | undefined,
   context: SizingContext
-): Record<ReceiveComponent, PodSize> {
+): ByReceiveComponent<PodSize> {
   const sizes = Object.entries(sizeReceivePods(demand, context)).map(([component, totals]) => {
     const replicas = countReplicas(component, toNumberFromOneSample(totals.replicas), pool, context);
     const perPod = (total: Operand, level: keyof LowLikelyHigh = "likely") =>

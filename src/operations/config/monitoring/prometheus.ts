@@ -19,6 +19,7 @@ import {renderManifestFile, renderSettingsWithoutDefaults} from "../template-ren
 import {formatEtcdTargetsVariableName} from "../user-values/address-names.js";
 import type {MetricsSite} from "./ingestion.js";
 import {listMetricsSites, USABLE_NODE_MEMORY} from "./ingestion.js";
+import {getPrometheusRuleOwner, locateAlertmanager, runsBesidePlatformPrometheus} from "./rule-routing.js";
 
 /** The Prometheus Operator's default scrape timeout. */
 const TIMEOUT_SECONDS = 10;
@@ -162,6 +163,9 @@ function buildPrometheusParams(site: MetricsSite, context: ConfigAndAlertGenerat
     interval: formatInterval(context),
     lookback: exceedsLookback ? `${Math.ceil(2 * scrapeSeconds)}s` : undefined,
     retention: `${Math.ceil(plan.scenario.prometheusRetentionDays)}d`,
+    ...locateAlertmanager(context),
+    // With Thanos Receive, the ruler evaluates the only rules that NKP's Prometheus does not.
+    ruleOwner: site.receive && runsBesidePlatformPrometheus(context) ? undefined : getPrometheusRuleOwner(context),
     isCentral: centraliseMetrics,
     receives: centraliseMetrics && !site.receive,
     outageHours: getModelParameterRow(context.catalog, "metrics-outage-hours").value,

@@ -83,6 +83,8 @@ const ADDITIVE_ID =
 /** Returns the range of a parameter, and whether its value must be a whole number. */
 export function getOverrideBounds({id, unit, defaultValue, lowEstimate}: ParameterFacts): OverrideBounds {
   if (unit === "bits") return {min: 1, max: 30, integer: true};
+  // A custom kube-state-metrics configuration can export many more series than the generated one.
+  if (id.startsWith("series/")) return {min: 0, max: UNSCALED_MAX, integer: true};
 
   const integer = COUNT_UNIT.test(unit) && Number.isInteger(defaultValue);
   const isPercentage = unit.startsWith("%");

@@ -34,7 +34,7 @@ const overridableTables = {
   rolloutConstants: table("rollout", "rollout/constants.csv", "likely"),
   layoutConstants: table("layout", "layouts/constants.csv", "likely"),
   objectKinds: table("object", "demand/object-kinds.csv", "count bytes"),
-  seriesPerObject: table("series", "demand/series-per-object.csv", "series"),
+  seriesPerObject: table("series", "demand/series-per-object.csv", "exported"),
   diskWrites: table("disk", "demand/disk-writes.csv", "bytes times kBPerWrite iopsAtLeast writeMs"),
   ioParameters: table("io", "demand/io.csv", "value"),
   tenants: table("operator", "demand/tenants.csv", "meanKB crds watchers writesPerObjectHour writesPerClusterHour"),
