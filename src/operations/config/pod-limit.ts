@@ -5,6 +5,7 @@ import {formatList} from "../../lib/common/text/format.js";
 import {getModelParameterRow} from "../../lib/inputs/catalog/lookup.js";
 import type {BomComponentRole} from "../../lib/inputs/tiers/registry.js";
 import {createSizingContext} from "../../lib/model/base/context.js";
+import {findPlannedPodLimit} from "../../lib/model/plan/pod-limit.js";
 import type {ClusterTemplatePatch} from "./clusters/patches.js";
 import {type ConfigGenerationInputs, findPlatformInstaller} from "./context.js";
 import {hasWorkerNodes, listNodePools} from "./node-pools.js";
@@ -23,7 +24,10 @@ const LARGER_POD_NETWORK = "172.24.0.0/13";
 export function findMaxPods(role: BomComponentRole, context: ConfigGenerationInputs): number | undefined {
   if (role === "control-plane" && hasWorkerNodes(context)) return undefined;
   const catalog = createSizingContext(context.plan.scenario, context.catalog).catalog;
-  const {value} = getModelParameterRow(catalog, role === "hosted-control-planes" ? "hosted-node-pods" : "node-pods");
+  const value =
+    role === "hosted-control-planes" || role === "control-plane"
+      ? getModelParameterRow(catalog, role === "control-plane" ? "node-pods" : "hosted-node-pods").value
+      : findPlannedPodLimit(context.plan, context.catalog);
   return value === KUBELET_MAX_PODS ? undefined : Math.floor(value);
 }
 

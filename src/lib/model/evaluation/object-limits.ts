@@ -207,7 +207,7 @@ function checkObjectCountAgainstBenchmarkMax(
  * no conversion webhook. Cluster API's have one, and a custom operator's may.
  */
 function getRecommendedMaximum(id: string, kind: string, {limit, rule, catalog}: ClusterContext): ModelValue {
-  if (kind !== "flux" && !kind.endsWith(".toolkit.fluxcd.io")) return limit(id);
+  if (!isFlux(kind)) return limit(id);
   const {label, unit} = getCapacityLimitRow(id, catalog);
   return figure(
     `${label}, without a conversion webhook`,
@@ -217,6 +217,14 @@ function getRecommendedMaximum(id: string, kind: string, {limit, rule, catalog}:
     limit(id)
   );
 }
+
+const isFlux = (kind: string): boolean => kind === "flux" || kind.endsWith(".toolkit.fluxcd.io");
+
+/** Kubernetes measured the higher limit, but does not recommend it. */
+const WITHOUT_WEBHOOK = {
+  by: "tested by Kubernetes without a conversion webhook",
+  sentence: "{demand} {of} objects vs. about {capacity} in the Kubernetes scale tests"
+};
 
 /** Compares the objects of an operator or a named resource with their tested maximum, or else the recommended one. */
 export function checkObjectCount(
@@ -236,7 +244,7 @@ export function checkObjectCount(
       getRecommendedMaximum(id, kind, context),
       "objects",
       context,
-      {of: subject}
+      {of: subject, ...(isFlux(kind) && {attribution: WITHOUT_WEBHOOK})}
     )
   );
 }
