@@ -87,12 +87,7 @@ export function createStopChart(noun: "clusters" | "machines", fixedCaption?: HT
       const outline = shown[stop];
       if (!outline) return "";
       const change = describeDesignChange(current, outline);
-      if (!change) continue;
-
-      // A stop is today's fleet, whose plan allows for growth. The limit that the page names is therefore higher.
-      const count = formatNumber(values[stop] ?? 0);
-      const isRecounted = outline.managementClusters !== current.managementClusters;
-      return `${isRecounted ? `~${count} today` : `Near ${count}`}: ${change}`;
+      if (change) return `Near ${formatNumber(values[stop] ?? 0)}: ${change}`;
     }
     const count = formatCount(current.managementClusters, "management clusters");
     const isConstant = shown.every((outline) => outline?.managementClusters === current.managementClusters);
