@@ -54,8 +54,11 @@ describe("calculated sizing, compared with published values,", () => {
   each("demand", has("clusters"), (input, expected) => {
     const {demand, limits, needed} = plan(buildScenario(input), catalog);
     const [hubDemand] = demand.managementClusters;
+    // The cases count the series of Cluster API's full configuration, which a user can enter.
+    const overrides = Object.fromEntries(catalog.seriesPerObject.map(({id, series}) => [`series/${id}`, series]));
+    const full = plan({...buildScenario(input), platform: "cluster-api", overrides}, catalog).demand;
     expectClose(hubDemand?.customResources.likely, expected.crs);
-    expectClose(hubDemand?.capiSeries.likely, expected.series);
+    expectClose(full.managementClusters[0]?.capiSeries.likely, expected.series);
     if (expected.n_mgmt === undefined) return;
     const policy = limits.find(({id}) => id === "clusters-per-management-cluster");
     expect(policy?.needs).toBe(expected.n_mgmt_policy500);

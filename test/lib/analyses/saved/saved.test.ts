@@ -83,7 +83,7 @@ describe("a newly saved plan", () => {
 
     expect(describeHardware(opened, catalog)).not.toEqual(saved);
     expect(changes?.sentences.join(" ")).toMatch(
-      /Saved with Platform workers on \d+ nodes of 8 vCPU and 64 GiB; this release/
+      /Saved with Platform workers on \d+ nodes of 8 vCPU and 32 GiB; this release/
     );
     expect(describeHardware(planBom({...fleet, ...changes?.lock}, catalog), catalog)).toEqual(saved);
 
