@@ -21,11 +21,12 @@ lacks() {
   echo "Missing: $*" >&2
   is_lacking=yes
 }
-((if hasMetricsScript)) site=((if !needsName: ${sites[0]}))
+((if hasSite)) site=((if !needsName: ${sites[0]}))
 ((if needsName)) for one in "${sites[@]}"; do
 ((if needsName))   if [[ ${one##*/} == "${1:-}" ]]; then site=$one; fi
 ((if needsName)) done
 ((if needsName)) if [[ -n $site ]]; then shift; else lacks "the management cluster name, one of: ${sites[*]##*/}"; fi
+((sitePools))
 ((thanosPools))
 for tool in "$nkp" "$kubectl"((if needsHelm:  "${HELM:-helm}"))((if hasMetricsScript:  "${CLUSTERCTL:-clusterctl}" envsubst openssl)); do
   command -v "$tool" >/dev/null || lacks "the $tool command"

@@ -3,8 +3,17 @@
 import {isOmittedByNkpInstaller} from "../../lib/analyses/bom/installer-support.js";
 import {getBundledScriptOrManifest} from "../../lib/inputs/catalog/flags.js";
 import {bomTiers, getBomTierContainingRole, includesBomTier} from "../../lib/inputs/tiers/registry.js";
+import {usesThanos} from "../../lib/model/fleet/size-fleet.js";
+import {targetConfigFilesAtManagementCluster} from "../selected-cluster.js";
 import {formatBashArray} from "./config-file.js";
-import {type ConfigGenerationInputs, findPlatformInstaller, needsManualInstall, toKubernetesSlug} from "./context.js";
+import {
+  type ConfigGenerationInputs,
+  findPlatformInstaller,
+  hasSeveralManagementClusters,
+  listManagementClusterLocations,
+  needsManualInstall,
+  toKubernetesSlug
+} from "./context.js";
 import {splitCommonAndThanosNodePools} from "./management-overlays.js";
 import {listNodePools, type NodePool} from "./node-pools.js";
 import {findLargerPodNetwork, findMaxPods} from "./pod-limit.js";
@@ -44,6 +53,26 @@ export function formatInstallerNodePools(context: ConfigGenerationInputs): {size
     addedPools: formatBashArray(added.map(formatAddedPool))
   };
 }
+
+/** Returns the lines of up.sh that give a management cluster its own pools, if they differ from those in variables.sh. */
+export function formatInstallerSitePools(context: ConfigGenerationInputs): string[] {
+  if (!findPlatformInstaller(context) || needsManualInstall(context)) return [];
+
+  const shared = formatInstallerNodePools(context);
+  const indent = (text: string) => `  ${text.replaceAll("\n", "\n  ")}`;
+  return listManagementClusterLocations(context.plan).flatMap(({id}) => {
+    const own = formatInstallerNodePools({...context, plan: targetConfigFilesAtManagementCluster(context.plan, id)});
+    if (own.sizeFlags === shared.sizeFlags && own.addedPools === shared.addedPools) return [];
+
+    const arrays = indent(`management=${own.sizeFlags}\nnode_pools=${own.addedPools}`).split("\n");
+    return [`if [[ \${site##*/} == ${toKubernetesSlug(id)} ]]; then`, ...arrays, "fi"];
+  });
+}
+
+/** Returns whether the installer's up.sh must be told which management cluster it sets up. */
+export const installerNeedsName = (context: ConfigGenerationInputs): boolean =>
+  hasSeveralManagementClusters(context.plan) &&
+  (usesThanos(context.plan) || formatInstallerSitePools(context).length > 0);
 
 const formatAddedPool = (pool: NodePool): string => `"${pool.role} ${formatSizeFlags("--", pool)}"`;
 

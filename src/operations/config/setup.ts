@@ -7,6 +7,7 @@ import {computeClusterCreationTimeout} from "./clusters/creation.js";
 import {formatInstanceTypeSizeHint} from "./clusters/machine-sizes.js";
 import {
   buildOverlayToRemoveUnsetFields,
+  findHostSiteOverlay,
   findManagedControlPlaneOverlay,
   findNetworkRangeOverlay
 } from "./clusters/manifest-overlays.js";
@@ -44,7 +45,13 @@ import {
 } from "./controllers/installed.js";
 import {generateClusterctlMetadataOverride} from "./controllers/metadata-override.js";
 import {listControllersWithPlannedSettings} from "./controllers/settings.js";
-import {formatInstallerNodePools, formatInstallerPodLimit, formatInstallerThanosPools} from "./installer-pools.js";
+import {
+  formatInstallerNodePools,
+  formatInstallerPodLimit,
+  formatInstallerSitePools,
+  formatInstallerThanosPools,
+  installerNeedsName
+} from "./installer-pools.js";
 import {
   formatBucketVariableSuffix,
   formatThanosManifestPath,
@@ -130,7 +137,9 @@ function upScript(context: ConfigAndAlertGenerationInputs): ConfigFile {
     hasPlatformCharts: charts.length > 0,
     podLimit: formatInstallerPodLimit(context),
     buildsNodes: !needsManualInstall(context),
-    needsName: severalSites && usesThanos(plan),
+    needsName: installerNeedsName(context),
+    hasSite: usesThanos(plan) || installerNeedsName(context),
+    sitePools: formatInstallerSitePools(context),
     needsHelm: charts.length > 0 || usesThanos(plan),
     thanosPools: formatInstallerThanosPools(context),
     // NKP's pools have no taints, so Thanos must take its nodes before other pods do.
@@ -194,6 +203,7 @@ function clusterScript(context: ConfigAndAlertGenerationInputs): ConfigFile {
   const {flavor, poolMachines} = findHostedControlPlaneProvider(context) ?? {};
   const optionalFields = buildOverlayToRemoveUnsetFields(context)?.folder;
   const flavorOverlay = findManagedControlPlaneOverlay(context)?.folder;
+  const siteOverlay = findHostSiteOverlay(context)?.folder;
   const capacityParams = {room: capacityCheck?.test, noRoom: capacityCheck?.otherwise};
   const hasOneNamespace = listWorkloadClusterNamespaces(context).length === 1;
 
@@ -203,7 +213,8 @@ function clusterScript(context: ConfigAndAlertGenerationInputs): ConfigFile {
     flavorOverlay,
     networkOverlay: network?.folder,
     flavorNetworkOverlay: flavor && network?.folder,
-    hasOverlay: optionalFields ?? flavorOverlay ?? network?.folder,
+    siteOverlay,
+    hasOverlay: optionalFields ?? flavorOverlay ?? siteOverlay ?? network?.folder,
     spreadOverZones: zones && renderPart("zones.sh", {zones, variables: zoneVariables.join(" ")}),
     requireNetworkRange:
       network && renderPart("network-range.sh", {hasSubnets: JSON.stringify(network.changes).includes("SUBNET_CIDR")}),

@@ -133,3 +133,55 @@ test("a management cluster with over 64 nodes of 250 pods gets a pod network wit
   const kubeadm = generateConfigFiles(pricedContextFor(input)).find(({path}) => path.startsWith("kubeadm/"));
   expect(kubeadm?.text).toContain("podSubnet: 172.24.0.0/13");
 });
+
+describe("the default folder", () => {
+  const generate = (input: ScenarioInput) => {
+    const context = pricedContextFor(input);
+    return {...context, files: new Map(generateConfigFiles(context).map(({path, text}) => [path, text]))};
+  };
+  const readPatches = (text = "") => parse(text).patches.map(({patch}: {patch: string}) => parse(patch));
+
+  test("builds each NKP management cluster with the workers of its own BOM line", () => {
+    const regions = [
+      {name: "east", share: 0.8},
+      {name: "west", share: 0.2}
+    ];
+    const {plan, files} = generate({clusters: 900, regions, layout: "regional"});
+    const [east, west] = plan.bill.filter(({role}) => role === "platform").map(({nodes}) => nodes.plan);
+    expect(west).not.toBe(east);
+    expect(files.get("variables.sh")).toContain(`--worker-replicas ${east} `);
+    expect(files.get("up.sh")?.split("== mc2 ]]; then")[1]?.split("\nfi")[0]).toContain(`--worker-replicas ${west} `);
+    expect(files.get("README.md")).toContain("./up.sh mc1");
+  });
+
+  test.each(["aws", "azure", "gcp"] as const)("labels managed clusters on %s for the metrics agent", (provider) => {
+    const {files} = generate({
+      provider,
+      hostedControlPlanes: "managed",
+      controlPlaneMachines: 0,
+      centraliseMetrics: true
+    });
+    const folder = /\n +overlay (\S+) \|\n +deliver\nfi/.exec(files.get("cluster.sh") ?? "")?.[1];
+    const cluster = readPatches(files.get(`${folder}/kustomization.yaml`)).find(
+      ({kind}: Manifest) => kind === "Cluster"
+    );
+    expect(Object.keys(cluster.metadata.labels)).toEqual(["metrics", "metrics-of"]);
+  });
+
+  test("keeps an edge cluster on the hosts of its site", () => {
+    const {files} = generate({provider: "metal3", connection: "unsteady"});
+    const [patch] = readPatches(files.get("clusters/host-site/kustomization.yaml"));
+    expect(patch.spec.template.spec.hostSelector.matchLabels.site).toMatch(/^\$\{HOST_SITE\}$/);
+    expect(files.get("cluster.sh")).toMatch(/--selector=site=\$HOST_SITE.*overlay clusters\/host-site/s);
+  });
+
+  test("limits a Prometheus on shared workers to their memory", () => {
+    const {plan, files} = generate({clusters: 120, centraliseMetrics: true});
+    const [, text = ""] = [...files].find(([path]) => path.endsWith("/prometheus.yaml")) ?? [];
+    const prometheus = parseAllDocuments(text)
+      .find((one) => one.get("kind") === "Prometheus")
+      ?.toJS();
+    const nodeGiB = Math.max(...plan.bill.map(({memoryGiB}) => memoryGiB.plan));
+    expect(toGB(prometheus.spec.resources.limits.memory)).toBeLessThan((nodeGiB * 2 ** 30) / 1e9);
+  });
+});

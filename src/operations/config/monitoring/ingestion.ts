@@ -42,6 +42,8 @@ export interface MetricsSite extends ManagementClusterLocation {
   readonly demand: ManagementClusterDemand;
   /** The dedicated observability nodes, if there are any. */
   readonly pool: PlanBomLine | undefined;
+  /** The memory of the nodes that run Prometheus, whether they are dedicated or not. */
+  readonly nodeGiB: number;
   /** The pods if the cluster runs Thanos Receive, or `undefined` if its Prometheus pair receives the metrics. */
   readonly receive: ByReceiveComponent<PodSize> | undefined;
   /** The high estimate of the series that one standard alert reads from Thanos Receive. */
@@ -74,7 +76,9 @@ const describeSites = memoize((plan: Inputs["plan"], catalog: Inputs["catalog"])
       const hasReceive = usesThanos(plan) && needsReceive(demand, pool, context);
       return hasReceive ? describeReceive(demand, pool, context) : describePrometheusPair(demand, pool, context);
     });
-    return {...site, demand, pool, ...pods};
+    const lines = plan.bill.filter(({managementCluster}) => managementCluster === site.id);
+    const host = pool ?? lines.find(({role}) => role === "platform");
+    return {...site, demand, pool, nodeGiB: host?.memoryGiB.plan ?? Infinity, ...pods};
   });
 });
 

@@ -182,7 +182,7 @@ function buildPrometheusParams(site: MetricsSite, context: ConfigAndAlertGenerat
 /** Returns the memory limit of one replica: the high estimate, as far as its node allows. */
 export function sizePrometheusLimitGB(site: MetricsSite): number {
   const {memoryGB} = sizePrometheus(site);
-  const maxGB = site.pool ? (USABLE_NODE_MEMORY * site.pool.memoryGiB.plan * 1_024) / MIB_PER_GB : Infinity;
+  const maxGB = (USABLE_NODE_MEMORY * site.nodeGiB * 1_024) / MIB_PER_GB;
   return Math.max(memoryGB.likely, Math.min(memoryGB.high, maxGB));
 }
 
