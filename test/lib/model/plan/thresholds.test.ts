@@ -92,7 +92,7 @@ describe("workers", () => {
       {
         ...fleet,
         vmSizes: priceSizes(percent),
-        overrides: {"rule/ladder-standard-nodes": 4, "rule/ladder-reduction": 1}
+        overrides: {...fleet.overrides, "rule/ladder-standard-nodes": 4, "rule/ladder-reduction": 1}
       },
       {mode: "grow", deployed: design, isDraft}
     );

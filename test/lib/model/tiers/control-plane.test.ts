@@ -6,7 +6,7 @@ import {planPool} from "./plan-pool.js";
 /** These settings leave the load of Cluster API and the autoscalers. */
 const withoutNkpLoad = {
   tenants: {nkp: 0},
-  overrides: {"writes/nkp/writesPerSecond": 0.2, "writes/nkp/writesPerClusterHour": 3.6}
+  overrides: {"writes/nkp/writesPerSecond": 0, "writes/nkp/writesPerClusterHour": 0}
 };
 
 describe("control plane nodes", () => {
