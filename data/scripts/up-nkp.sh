@@ -33,6 +33,9 @@ done
 ((if podLimit)) if [[ $("$nkp" version 2>/dev/null) =~ nkp:\ v2\.([0-9]+) && ${BASH_REMATCH[1]} -lt 18 ]]; then
 ((if podLimit))   lacks "NKP 2.18 or later, which the plan's pod limit requires. Upgrade, or use --set rule/node-pods=110"
 ((if podLimit)) fi
+((if authorityFolder)) if [[ ! (-s secrets/authority.crt && -s secrets/authority.key) ]]; then
+((if authorityFolder))   lacks "secrets/authority.crt and secrets/authority.key from the directory for ((authorityFolder))"
+((if authorityFolder)) fi
 ((if buildsNodes)) ((checkNutanix))
 ((if !buildsNodes)) [[ -s $kubeconfig ]] || lacks "the management cluster's kubeconfig in $kubeconfig (see README.md)"
 if [[ -n $is_lacking ]]; then exit 1; fi

@@ -131,8 +131,14 @@ describe("the folders of a hybrid fleet", () => {
 
     const away = createFolder("mc2", input);
     const name = {MANAGEMENT_CLUSTER_NAME: "away"};
-    expect(away.run("./up.sh", name)).toMatchObject({status: 1, stderr: expect.stringContaining("away.conf")});
-    expect(away.run("echo away >away.conf && ./up.sh", name)).toMatchObject(success);
+    expect(away.run("./up.sh mc2", name)).toMatchObject({
+      status: 1,
+      stderr: expect.stringMatching(/secrets\/authority.crt.*away.conf/s)
+    });
+    const prepare = "mkdir secrets && echo ca | tee secrets/authority.{crt,key} && echo away >away.conf";
+    away.setClusterState("providers", "CoreProvider cluster-api", "away");
+    const {status, stderr} = away.run(`${prepare} && ./up.sh mc2`, name);
+    expect(status, stderr).toBe(0);
     expect(away.calls(/nkp create/)).toEqual([expect.stringContaining("away: nkp create workspace fleet-clusters-2")]);
   });
 
