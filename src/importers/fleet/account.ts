@@ -1,0 +1,91 @@
+// Declares the account of a fleet list: the user's own grid, with what became of each row.
+
+import type {ScenarioFieldImportResult} from "../lists.js";
+import type {Meaning, Reading} from "./reading.js";
+
+export interface Totals {
+  readonly clusters: number;
+  readonly machines: number;
+}
+
+/** What a row adds to the fleet. The first row of a cluster's pools or nodes adds the cluster. */
+export interface CountedRow extends Totals {
+  readonly state: "counted";
+  readonly name: string;
+  readonly region: string;
+  /** The control plane machines among its machines. */
+  readonly controlPlane: number;
+}
+
+export type RowResult =
+  | CountedRow
+  | {readonly state: "header"}
+  | {readonly state: "skipped"; readonly reason: string}
+  | {readonly state: "open"; readonly item: OpenItem};
+
+/** Something that only the user can decide. It blocks the import. */
+export interface OpenItem {
+  /** A `number`, `status` or `role` is a value of a column. */
+  readonly kind: "sheets" | "column" | "row" | "number" | "status" | "role";
+  /** One sentence without flags or a final period. */
+  readonly reason: string;
+  readonly headings: readonly string[];
+  /** The value to give a meaning, which is a cell or a word in one. */
+  readonly text?: string | undefined;
+  /** The edits that would settle it. A `number` is also settled by any number. */
+  readonly answers: readonly {readonly label: string; readonly edit: Reading}[];
+}
+
+export interface GridColumn {
+  /** The column's key in a reading. It is unique, and "Column 3" if the sheet has none. */
+  readonly heading: string;
+  readonly field: string;
+  readonly fillsDown: boolean;
+  readonly values: Readonly<Record<string, Meaning>>;
+  readonly isOpen: boolean;
+}
+
+export interface GridRow {
+  /** The row's key in a reading. It is `undefined` for a row that cannot count, such as a title. */
+  readonly key: string | undefined;
+  /** The number that a spreadsheet shows. In a transposed sheet, it is that of the column. */
+  readonly number: number;
+  /** The cells as they are written, in the order of the columns. */
+  readonly cells: readonly string[];
+  readonly isStruck: boolean;
+  readonly result: RowResult;
+}
+
+export interface Grid {
+  /** It is "" unless the file has several sheets. */
+  readonly name: string;
+  /** It is 0 if the sheet has no header, and `undefined` for records such as JSON, whose header cannot be moved. */
+  readonly headerRow: number | undefined;
+  readonly columns: readonly GridColumn[];
+  readonly rows: readonly GridRow[];
+}
+
+export interface Account {
+  /** The complete reading: the edits, on top of what the plan remembers, on top of the proposal. */
+  readonly reading: Reading;
+  readonly format: string;
+  readonly rowKind: "cluster" | "group" | "pool" | "node" | "pivot";
+  /** The sheets that are read. */
+  readonly grids: readonly Grid[];
+  readonly open: readonly OpenItem[];
+  /** Why the list cannot be counted at all, such as that no column has a count. */
+  readonly problem: string | undefined;
+  /** The counted rows by region, which is "" for rows without one. */
+  readonly regions: readonly (Totals & {readonly region: string})[];
+  readonly totals: Totals;
+  /** What did not carry over from the plan's reading. */
+  readonly lost: readonly string[];
+  /** The notes on how the file was read. `finish()` repeats them. */
+  readonly notes: readonly string[];
+  /**
+   * Builds the plan's settings, which include the reading.
+   *
+   * @throws Error if anything is open, or the fleet is invalid
+   */
+  readonly finish: () => ScenarioFieldImportResult;
+}
