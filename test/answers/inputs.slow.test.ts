@@ -56,7 +56,7 @@ const samples: Partial<Record<FieldKey, string>> = {
 };
 
 /** These inputs only name the plan, a file of prices or the columns of a list, so they have nothing to override. */
-const labels: readonly FieldKey[] = ["name", "ownBook", "fleetColumns", "fleetCells", "fleetSheets", "fleetEncoding"];
+const labels: readonly FieldKey[] = ["name", "ownBook", "fleetReading"];
 
 function listValues(key: FieldKey, {scenario}: OpenPlan): unknown[] {
   const field: FieldDefinition = scenarioFields[key];

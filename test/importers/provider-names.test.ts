@@ -1,8 +1,8 @@
 import {describe, expect, test} from "vitest";
-import {parseClusterList} from "../../src/importers/fleet/clusters.js";
 import {recognizeProvider} from "../../src/importers/fleet/provider-names.js";
 import {getProviderMetadata, providers} from "../../src/lib/inputs/catalog/vocabulary.js";
 import {commandLine} from "../support/cli-files.js";
+import {parseClusterList} from "../support/cluster-list.js";
 import {operations} from "../support/library.js";
 
 describe("recognizeProvider", () => {

@@ -1,8 +1,8 @@
 import {describe, expect, test} from "vitest";
 import {stringify} from "yaml";
-import {parseClusterList} from "../../src/importers/fleet/clusters.js";
 import {parseHostList} from "../../src/importers/hosts/hosts.js";
 import type {InventoryImportOptions} from "../../src/importers/table/list.js";
+import {parseClusterList} from "../support/cluster-list.js";
 import {operations} from "../support/library.js";
 
 /** Returns each cluster's size as "control plane machines+workers". */

@@ -5,7 +5,7 @@ import {join} from "node:path";
 import {strFromU8, strToU8, unzipSync, zipSync} from "fflate";
 import {describe, expect, test} from "vitest";
 import writeExcelFile from "write-excel-file/universal";
-import {guessEncoding} from "../../src/lib/common/text/encodings.js";
+import {guessEncoding} from "../../src/lib/common/text/legacy-text.js";
 import {FLEET_LISTS, importFleet} from "../support/fleet-lists.js";
 import {importList} from "../support/import-list.js";
 import {tempDirForTest} from "../support/temporary.js";
@@ -163,8 +163,8 @@ describe("a legacy encoding", () => {
     ["gbk", "北京; 上海; 深圳", "b1b1bea93b20c9cfbaa33b20c9eedbda"],
     ["big5", "台北; 高雄; 新竹", "a578a55f3b20b0aab6af3b20b773a6cb"],
     ["euc-kr", "서울; 부산; 대전", "bcadbfef3b20bacebbea3b20b4ebc0fc"]
-  ])("is %s in %s, without a known heading", (encoding, _, hex) => {
-    expect(guessEncoding(Buffer.from(hex, "hex"), () => 0)).toBe(encoding);
+  ])("is %s in %s", (encoding, _, hex) => {
+    expect(guessEncoding(Buffer.from(hex, "hex"))).toBe(encoding);
   });
 });
 

@@ -1,7 +1,8 @@
 // Declares the account of a fleet list: the user's own grid, with what became of each row.
 
-import type {ScenarioFieldImportResult} from "../lists.js";
+import type {ScenarioFieldImportResult} from "../list-field.js";
 import type {Meaning, Reading} from "./reading.js";
+import type {RowKind} from "./row-kinds.js";
 
 export interface Totals {
   readonly clusters: number;
@@ -20,6 +21,7 @@ export interface CountedRow extends Totals {
 export type RowResult =
   | CountedRow
   | {readonly state: "header"}
+  /** The reason is a clause that follows "because". */
   | {readonly state: "skipped"; readonly reason: string}
   | {readonly state: "open"; readonly item: OpenItem};
 
@@ -69,7 +71,7 @@ export interface Account {
   /** The complete reading: the edits, on top of what the plan remembers, on top of the proposal. */
   readonly reading: Reading;
   readonly format: string;
-  readonly rowKind: "cluster" | "group" | "pool" | "node" | "pivot";
+  readonly rowKind: RowKind;
   /** The sheets that are read. */
   readonly grids: readonly Grid[];
   readonly open: readonly OpenItem[];

@@ -46,27 +46,6 @@ export function assignCounts(set: ColumnSet, title: string, geography: Geography
   set.assign("clusters", set.find("clusters") ? undefined : set.listNumbers().find(({words}) => words === "count"));
 }
 
-/**
- * Maps two columns that no heading explains, if the first holds only valid control plane sizes. That shape is the same
- * in every language.
- */
-export function guessRoles(set: ColumnSet): Column[] {
-  const bare = listBareCounts(set);
-  const [controlPlane, workers] = bare;
-  const isUnknown =
-    bare.length === 2 &&
-    bare.every(({measure, heading}) => !measure && !isEnvironment(heading) && /\p{L}/u.test(heading));
-  const holdsSizes =
-    controlPlane?.values.every((value) => [1, 3, 5].includes(value)) &&
-    controlPlane.values.filter((value) => value === 3).length > 2;
-  if (!isUnknown || !holdsSizes || set.find("clusters", "machines", "workers", "node", ...CONTROL_PLANE_FIELDS))
-    return [];
-
-  set.assign("controlPlaneMachines", controlPlane);
-  set.assign("workers", workers);
-  return bare;
-}
-
 const holdsMachines = ({values}: Column): boolean => values.some((value) => value > 0);
 
 /**
@@ -76,8 +55,10 @@ const holdsMachines = ({values}: Column): boolean => values.some((value) => valu
 export function listCounting(set: ColumnSet, measure: Measure): Column[] {
   const about = set.listFree().filter((column) => column.measure === measure && column.time !== "bound");
   const numeric = about.filter(({isNumeric}) => isNumeric);
-  // Without any number, a column about the control plane gives its type, and "Clusters" gives names.
-  const hasNumber = ({values, filled}: Column) => !filled.length || values.some((value) => value > 0);
+  // Without any number, a column about the control plane gives its type, and "Clusters" gives names unless another does.
+  const namesRows = set.find("name") !== undefined;
+  const hasNumber = ({values, filled, words}: Column) =>
+    !filled.length || values.some((value) => value > 0) || (words === "clusters" && namesRows);
   const isPlain = (column: Column) =>
     measure === "machines" || measure === "workers"
       ? isPlainCount(column)
@@ -393,4 +374,21 @@ function assignUnits(set: ColumnSet): void {
 export function findPartCount(size: Column, set: ColumnSet): Column | undefined {
   if (!size.per || !CLUSTER_PART.test(size.per)) return undefined;
   return set.find("zones") ?? (/pool|node|group/.test(size.per) ? set.find("machineDeployments") : undefined);
+}
+
+/** Lists the sizes of a cluster count. In a pivot table, each count has the one that is named like it, or in its place. */
+export function listOwnSizes(count: Column, set: ColumnSet): Column[] {
+  const counts = set.list("clusters");
+  const pick = (family: readonly Column[]) => {
+    if (family.length < 2 || counts.length < 2) return family;
+    const [byUnit, rival] = family.filter(({per = ""}) => count.words.split(" ").map(toSingular).includes(per));
+    return (
+      family.find(({qualifier}) => qualifier && qualifier === count.qualifier) ??
+      (rival ? undefined : byUnit) ??
+      family[counts.indexOf(count)] ??
+      []
+    );
+  };
+  const families = [set.list(...CONTROL_PLANE_FIELDS), set.list("workers"), set.list("machines")];
+  return [...families.flatMap(pick), ...set.list("otherMachines")];
 }

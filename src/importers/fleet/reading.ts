@@ -30,7 +30,7 @@ export interface ColumnReading {
 
 export interface RowReading {
   readonly meaning?: "count" | "skip" | "open" | undefined;
-  /** Why the row was proposed as skipped or open, such as "It is a total". */
+  /** Why the row was proposed as skipped or open, such as "it is a total". */
   readonly reason?: string | undefined;
   /** The corrected cells, by heading. A correction applies only while the cell has its original text. */
   readonly cells?: Readonly<Record<string, readonly [original: string, corrected: string]>> | undefined;
@@ -51,6 +51,11 @@ export interface Reading {
   /** Whether it lists every column of its list, so that any other heading is new. */
   readonly isComplete?: boolean | undefined;
 }
+
+/** The reason of a total, whose cells do not continue below it. */
+export const TOTAL_ROW = "it is a total";
+/** The reason of a planned cluster, which can count at a later date. */
+export const UNBUILT_ROW = "it is planned, and has no size yet";
 
 function mergeRecords<Item>(
   earlier: Readonly<Record<string, Item>> = {},
