@@ -1,8 +1,8 @@
 // Reads the GitOps folder that the user picked.
 
-import {createManifestFilter} from "../importers/manifests/folder-files.js";
-import {readGitOpsFolder} from "../importers/manifests/gitops-folder.js";
-import type {RawImportedTable} from "../importers/table/raw-table.js";
+import {createManifestFilter} from "../../importers/manifests/folder-files.js";
+import {readGitOpsFolder} from "../../importers/manifests/gitops-folder.js";
+import type {RawImportedTable} from "../../importers/table/raw-table.js";
 
 /** Returns the clusters in the files of a folder picker. Throws if there are none, or the folder exceeds a limit. */
 export async function readUploadedFolder(picked: readonly File[]): Promise<RawImportedTable> {
