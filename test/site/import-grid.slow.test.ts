@@ -73,13 +73,13 @@ describe("the grid", () => {
 
   test("blocks the import until each open row has a number or is skipped", async () => {
     const {page} = await previewText(unsettled);
-    await waitForTotals(page, "Settle the 3 open rows to import.");
+    await waitForTotals(page, "Settle 3 open rows to import.");
     expect(await getButton(page, "Import").isDisabled()).toBe(true);
     expect(await readRegions(page)).toEqual(["Leeds|1|4", "York|1|10"]);
 
     // The click follows the typing at once, so the redraw must not take its button away.
     await getControl(page, "Number for TBD in Nodes").fill("6");
-    await getButton(page, /^Skip.*"\?"/).click();
+    await getButton(page, /^Skip: .*"\?"/).click();
     await waitForTotals(page, "4 clusters and 26 machines");
 
     await getPreview(page).getByRole("gridcell", {name: "TBD → 6"}).last().click();
@@ -140,7 +140,7 @@ describe("the grid", () => {
 describe("a reading", () => {
   test("is stored in the plan, and next quarter's list shows what is new", async () => {
     const {page, problems} = await previewText(
-      "Cluster,Nodes,Size,Status,Owner\na,1,10,Active,x\nb,2,20,Active,y\nc,3,30,Parked,x"
+      "Cluster,Nodes,Size,Status,Region\na,1,10,Active,Leeds\nb,2,20,Active,York\nc,3,30,Parked,York"
     );
     await getControl(page, "Import Size as").selectOption("Nodes");
     await getButton(page, "Values of Status").click();
@@ -155,7 +155,9 @@ describe("a reading", () => {
       "next.csv",
       "Cluster,Nodes,Size,Status,Team\na,1,10,Active,x\nb,2,20,Upgrading,y\nc,3,30,Parked,x"
     );
-    await getPreview(page).getByText("Changed since the last import").waitFor();
+    expect(await getPreview(page).getByText("Changed since the last import").locator("..").textContent()).toContain(
+      "Region"
+    );
     expect(await getButton(page, "Import").isDisabled()).toBe(true);
     await getButton(page, /^Ignore.*"Team"/).click();
     await getButton(page, /^Count.*"Upgrading"/).click();

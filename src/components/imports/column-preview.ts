@@ -12,7 +12,15 @@ import type {DecodedSheet} from "../../lib/common/text/files.js";
 import {getErrorMessage} from "../../lib/common/text/parse.js";
 import {el} from "../dom.js";
 import {renderEncoding} from "./encoding.js";
-import {createCheckbox, createPreviewFrame, createSelect, keepFocus, renderNotes, toSentence} from "./frame.js";
+import {
+  createCheckbox,
+  createPreviewFrame,
+  createSelect,
+  keepFocus,
+  renderNotes,
+  toSentence,
+  UNUSED_LABEL
+} from "./frame.js";
 
 /** An import that has been read, and has not changed the plan yet. */
 export interface PendingImport {
@@ -62,7 +70,7 @@ export interface ColumnPreviewOptions {
 export function openColumnPreview(options: ColumnPreviewOptions): void {
   const {fileName, list, applyLabel, skipsIfClear, read, inspect, sheets, encoding, decode} = options;
   const frame = createPreviewFrame(fileName, applyLabel);
-  const fields = Object.entries({[IGNORE_COLUMN]: {label: "Not used"}, ...inventoryFieldsByFileKind[list]}).map(
+  const fields = Object.entries({[IGNORE_COLUMN]: {label: UNUSED_LABEL}, ...inventoryFieldsByFileKind[list]}).map(
     ([id, {label}]) => [id, label] as const
   );
   let choices: ImportChoices = {columns: recallColumns(options)};
@@ -104,7 +112,7 @@ export function openColumnPreview(options: ColumnPreviewOptions): void {
     frame.grid.show({
       columns: columns.map(({heading, field}) => ({
         heading,
-        field: inventoryFieldsByFileKind[list][field]?.label ?? "",
+        field: inventoryFieldsByFileKind[list][field]?.label ?? UNUSED_LABEL,
         state: field === IGNORE_COLUMN ? "ignored" : "used",
         head: [
           createSelect(`Import ${heading} as`, fields, field, (id) =>

@@ -6,8 +6,9 @@ import {IGNORE_COLUMN, inventoryFieldsByFileKind} from "../../importers/table/fi
 import {formatCount, upperFirst} from "../../lib/common/text/format.js";
 import {type ElementChild, el} from "../dom.js";
 import type {FleetView, RowFilter} from "./fleet-view.js";
-import {createSelect} from "./frame.js";
+import {createSelect, UNUSED_LABEL} from "./frame.js";
 import type {GridContent} from "./grid.js";
+import {isQuestion} from "./open-items.js";
 
 const fields = inventoryFieldsByFileKind.classes;
 /** The importer lists the common fields first. */
@@ -84,14 +85,18 @@ export function describeUnreadSheet(read: () => Account): GridContent {
 
 function renderFieldMenu({edit}: FleetView, {heading, field}: GridColumn): HTMLElement {
   const options = [IGNORE_COLUMN, ...Object.keys(fields)].map((id) => [id, getFieldLabel(id)] as const);
-  const select = createSelect(`Import ${heading} as`, options, field, (id) =>
+  const select = createSelect(nameFieldMenu(heading), options, field, (id) =>
     edit((edits) => setField(edits, heading, id))
   );
   select.append(el("optgroup", {label: "More"}, [...select.options].slice(1 + COMMON_FIELDS)));
   return Object.assign(select, {value: field, title: getFieldLabel(field)});
 }
 
-const getFieldLabel = (field: string): string => fields[field]?.label ?? "Not used";
+export const nameFieldMenu = (heading: string): string => `Import ${heading} as`;
+
+export const isCountField = (field: string): boolean => field !== IGNORE_COLUMN && !fields[field]?.type;
+
+export const getFieldLabel = (field: string): string => fields[field]?.label ?? UNUSED_LABEL;
 
 function renderHeading({openValues}: FleetView, grid: Grid, {heading}: GridColumn): HTMLElement {
   const attributes = {"aria-label": `Values of ${heading}`, "aria-haspopup": "dialog", title: heading};
@@ -118,7 +123,8 @@ function formatCell(account: Account, {columns}: Grid, row: GridRow, position: n
 function renderResult(result: RowResult, rowKind: Account["rowKind"]): ElementChild {
   if (result.state === "header") return "Header";
   if (result.state === "skipped") return upperFirst(result.reason);
-  if (result.state === "open") return `Open: ${upperFirst(result.item.reason)}`;
+  if (result.state === "open")
+    return isQuestion(result.item) ? el("span", "soft", "Not counted yet") : `Open: ${result.item.reason}`;
 
   const {clusters, machines, region} = result;
   const size = formatCount(machines, "machines");

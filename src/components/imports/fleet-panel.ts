@@ -1,21 +1,24 @@
 // Renders the result of a cluster list: what is open, the totals by region, and what the user should check.
 
-import {rollup, sum} from "d3-array";
-import type {Account, Grid, Totals} from "../../importers/fleet/account.js";
+import {groups, rollup, sum} from "d3-array";
+import type {Account, Totals} from "../../importers/fleet/account.js";
 import type {ImportedFleet} from "../../importers/fleet/imported-fleet.js";
 import {editColumns, mergeReadings} from "../../importers/fleet/reading.js";
 import {IGNORE_COLUMN} from "../../importers/table/fields.js";
 import {formatMonthAndYear} from "../../lib/common/text/dates.js";
 import {formatCount, formatNumber} from "../../lib/common/text/format.js";
 import {createButton, type ElementChild, el} from "../dom.js";
+import {getFieldLabel, isCountField} from "./fleet-grid.js";
 import type {FinishedFleet} from "./fleet-preview.js";
 import type {FleetView} from "./fleet-view.js";
-import {createSelect, renderNotes, toSentence} from "./frame.js";
+import {createNamedButton, createSelect, renderNotes, toSentence} from "./frame.js";
 import {renderOpenItems} from "./open-items.js";
 
 const MAX_REGIONS = 100;
+const MAX_NAMED_COLUMNS = 12;
 /** A column with more different values names things, and does not sort them into kinds. */
 const MAX_KINDS = 8;
+const MAX_VALUE_LENGTH = 60;
 
 const rowKinds: Readonly<Record<Account["rowKind"], string>> = {
   cluster: "Each row is one cluster.",
@@ -34,19 +37,28 @@ export function renderPanel(
 ): ElementChild {
   const {account} = view;
   const {fleet, notes = account.notes} = finished ?? {};
+  const fresh = notes.filter((note) => !account.lost.includes(note));
+  const warnings = fresh.filter((note) => fleet?.warnings.includes(note));
   return [
     fleet && renderOmissions(fleet),
-    account.totals.clusters > 0 && renderTotals(account),
+    account.totals.clusters > 0 ? renderTotals(account) : el("p", "import-total", "Nothing is counted yet"),
     problem && el("p", "finding", toSentence(problem)),
     renderOpenItems(view),
     renderLost(account),
+    warnings.length > 0 &&
+      el(
+        "div",
+        "finding advice",
+        warnings.map((note) => el("p", "", toSentence(note)))
+      ),
     renderRegions(account),
     fleet && renderTargets(view, fleet),
     el(
       "div",
       "import-details",
+      renderColumns(view),
       account.totals.clusters > 0 && renderUnusedColumns(view),
-      renderNotes(notes.filter((note) => !account.lost.includes(note)))
+      renderNotes(fresh.filter((note) => !warnings.includes(note)))
     )
   ];
 }
@@ -118,6 +130,29 @@ function renderRegions({regions, totals}: Account): ElementChild {
   );
 }
 
+/** Names the columns that give the totals and those that are not used, because the grid shows only the first. */
+function renderColumns({account, sheet, revealColumn}: FleetView): ElementChild {
+  const {columns = []} = account.grids.find(({name}) => name === sheet) ?? {};
+  const telling = columns.filter(({field}) => field === "region" || isCountField(field));
+  const unused = columns.filter(({field}) => field === IGNORE_COLUMN);
+
+  const lines = groups([...telling, ...unused], ({field}) => field).map(([field, same]) =>
+    el(
+      "div",
+      "",
+      `${getFieldLabel(field)}: `,
+      same
+        .slice(0, MAX_NAMED_COLUMNS)
+        .map(({heading}, index) => [
+          index > 0 && ", ",
+          createNamedButton(heading, "go to its column", () => revealColumn(heading), "text-link")
+        ]),
+      same.length > MAX_NAMED_COLUMNS && ` and ${same.length - MAX_NAMED_COLUMNS} more`
+    )
+  );
+  return lines.length > 0 && [el("h3", "", "Are the right columns used?"), el("div", "aside import-columns", lines)];
+}
+
 /** Offers the columns for later dates as the plan's growth target. */
 function renderTargets({edit}: FleetView, {targets}: ImportedFleet): ElementChild {
   if (!targets.length) return undefined;
@@ -134,29 +169,46 @@ function renderTargets({edit}: FleetView, {targets}: ImportedFleet): ElementChil
   return [el("h3", "", "Growth target"), createSelect("Growth target", [["", "None"], ...options], selected, choose)];
 }
 
-/** Lists the values of the unused columns that could be a status, because the grid shows only the first rows. */
-function renderUnusedColumns({account, sheet, openValues}: FleetView): ElementChild {
-  const grid = account.grids.find(({name}) => name === sheet) ?? (account.grids[0] as Grid);
-  const counted = grid.rows.filter(({result}) => result.state === "counted");
-
-  const lines = grid.columns.flatMap(({heading, field}, position) => {
-    if (field !== IGNORE_COLUMN && field !== "status") return [];
-    const kinds = rollup(
-      counted,
-      ({length}) => length,
-      ({cells}) => cells[position] ?? ""
+/** Lists the values of the columns that could be a status, because the grid shows only the first rows. */
+function renderUnusedColumns({account, openValues}: FleetView): ElementChild {
+  const columns = account.grids.flatMap((grid) => {
+    const counted = grid.rows.filter(({result}) => result.state === "counted");
+    return grid.columns.flatMap(({heading, field}, position) =>
+      field === IGNORE_COLUMN || field === "status"
+        ? {grid, heading, texts: counted.map(({cells}) => cells[position] ?? "")}
+        : []
     );
-    const isNumeric = [...kinds.keys()].every((text) => /^v?[\d.,]+$/.test(text));
-    if (kinds.size < 2 || kinds.size > MAX_KINDS || kinds.size === counted.length || (isNumeric && kinds.size > 2))
-      return [];
+  });
 
+  const lines = groups(columns, ({heading}) => heading).flatMap(([heading, same]) => {
+    const summary = summarizeKinds(same.flatMap(({texts}) => texts));
+    if (!summary || !same[0]) return [];
+    const {grid} = same[0];
     const button = createButton(heading, () => openValues(grid, heading, button), "text-link");
-    const texts = Array.from(kinds, ([text, rows]) => `${text.slice(0, 40) || "empty"} (${formatNumber(rows)})`);
-    return el("li", "", button, el("small", "", texts.join(", ")));
+    return el("li", "", button, el("small", "", summary));
   });
   return [
     el("h3", "", "Should every row count?"),
     el("p", "aside", "Clear a row's checkbox to skip it. Click a cell to correct it, or to skip all rows like it."),
     lines.length > 0 && el("ul", {class: "rows", "aria-label": "Values of the counted rows"}, lines)
   ];
+}
+
+/** Counts the rows of each value, or returns `undefined` if the values do not sort the rows into kinds. */
+function summarizeKinds(texts: readonly string[]): string | undefined {
+  const kinds = rollup(
+    texts,
+    ({length}) => length,
+    (text) => text
+  );
+  // A column that is mostly empty, such as remarks or a retirement date, singles out rows.
+  const isSparse = 2 * (kinds.get("") ?? 0) > texts.length;
+  const isNumeric = kinds.size > 2 && [...kinds.keys()].every((text) => /^v?[\d.,]+$/.test(text));
+  if (kinds.size < 2 || (!isSparse && (kinds.size > MAX_KINDS || kinds.size === texts.length || isNumeric)))
+    return undefined;
+
+  const listed = [...kinds]
+    .slice(0, MAX_KINDS)
+    .map(([text, rows]) => `${text.slice(0, MAX_VALUE_LENGTH) || "empty"} (${formatNumber(rows)})`);
+  return [...listed, ...(kinds.size > MAX_KINDS ? [`${formatNumber(kinds.size - MAX_KINDS)} more`] : [])].join(", ");
 }

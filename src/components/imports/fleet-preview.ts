@@ -10,11 +10,12 @@ import {formatCount} from "../../lib/common/text/format.js";
 import {getErrorMessage} from "../../lib/common/text/parse.js";
 import {createButton} from "../dom.js";
 import {renderEncoding} from "./encoding.js";
-import {describeGrid, describeUnreadSheet, listShownRows} from "./fleet-grid.js";
+import {describeGrid, describeUnreadSheet, listShownRows, nameFieldMenu} from "./fleet-grid.js";
 import {formatTotals, renderPanel} from "./fleet-panel.js";
 import {countRows, renderLayout, renderRowFilter, renderSheetTabs} from "./fleet-settings.js";
 import type {FleetView, RowFilter} from "./fleet-view.js";
 import {createPreviewFrame, keepFocus} from "./frame.js";
+import {isQuestion} from "./open-items.js";
 import {createValuesMenu} from "./values-menu.js";
 
 export interface FinishedFleet {
@@ -41,19 +42,25 @@ export interface FleetPreviewOptions {
   readonly reopen: (encoding: string) => Promise<FleetFile>;
 }
 
+interface Choices {
+  readonly file: FleetFile;
+  readonly edits: Reading;
+}
+
 /** A longer list shows its totals first, and builds its fleet once the user pauses. */
 const MAX_PROMPT_ROWS = 2_000;
-const PAUSE_MS = 1_000;
+const PAUSE_MS = 2_000;
 
 /** @throws Error if the file cannot be split into cells */
 export function openFleetPreview({fileName, file: opened, edits: recalled, reopen}: FleetPreviewOptions): void {
   const undoButton = createButton("Undo", undo);
   const frame = createPreviewFrame(fileName, "Import", undoButton);
   const values = createValuesMenu(frame.dialog);
-  const history: {file: FleetFile; edits: Reading}[] = [];
-  let file = opened;
-  let edits = recalled;
-  let account = file.read(edits);
+  const history: Choices[] = [];
+  let choices: Choices = {file: opened, edits: recalled};
+  /** The choices of the account, which trails them until the next redraw. */
+  let accounted = choices;
+  let account = opened.read(recalled);
   let finished: FinishedFleet | undefined;
   /** Why the last edit was refused, or why the fleet is invalid. */
   let [refusal, problem] = ["", ""];
@@ -63,23 +70,35 @@ export function openFleetPreview({fileName, file: opened, edits: recalled, reope
   let finishTimer: ReturnType<typeof setTimeout> | undefined;
   const requestDraw = createDrawScheduler(frame.dialog, draw);
 
-  /** Reads the list again. An edit that makes it unreadable is refused. */
-  function change(next: {file: FleetFile; edits: Reading}, isUndo = false): void {
-    try {
-      account = next.file.read(next.edits);
-      if (!isUndo) history.push({file, edits});
-      ({file, edits} = next);
-      refusal = "";
-      planFinish();
-    } catch (error) {
-      refusal = getErrorMessage(error);
-    }
+  function change(next: Choices): void {
+    history.push(choices);
+    choices = next;
     requestDraw();
   }
 
   function undo(): void {
-    const last = history.pop();
-    if (last) change(last, true);
+    choices = history.pop() ?? choices;
+    requestDraw();
+  }
+
+  /** Reads the list again if it was edited. Edits that make it unreadable are taken back. */
+  function updateAccount(): void {
+    if (accounted === choices) return;
+    try {
+      account = choices.file.read(choices.edits);
+      accounted = choices;
+      refusal = "";
+      planFinish();
+    } catch (error) {
+      refusal = getErrorMessage(error);
+      history.length = Math.max(0, history.lastIndexOf(accounted));
+      choices = accounted;
+    }
+  }
+
+  function apply(): void {
+    updateAccount();
+    (finished ?? accounted.file.finish(account, accounted.edits)).apply();
   }
 
   function planFinish(): void {
@@ -98,7 +117,7 @@ export function openFleetPreview({fileName, file: opened, edits: recalled, reope
 
   function finish(): void {
     try {
-      finished = file.finish(account, edits);
+      finished = accounted.file.finish(account, accounted.edits);
       account = finished.account;
     } catch (error) {
       problem = getErrorMessage(error);
@@ -121,19 +140,25 @@ export function openFleetPreview({fileName, file: opened, edits: recalled, reope
   }
 
   function draw(): void {
+    updateAccount();
+    const {file} = choices;
     const counts = countRows(account);
     if (filter !== "all" && !counts[filter]) filter = "all";
     const view: FleetView = {
       account,
       sheet,
       filter,
-      edit: (edit) => change({file, edits: edit(edits)}),
+      edit: (edit) => change({file, edits: edit(choices.edits)}),
       show(nextSheet, nextFilter) {
         [sheet, filter] = [nextSheet, nextFilter];
         draw();
         frame.grid.reveal(0, -1);
       },
       reveal,
+      revealColumn(heading) {
+        const menus = [...frame.grid.element.querySelectorAll("select")];
+        menus.find(({ariaLabel}) => ariaLabel === nameFieldMenu(heading))?.focus({focusVisible: true});
+      },
       chosen,
       answer(item) {
         chosen = item;
@@ -145,7 +170,7 @@ export function openFleetPreview({fileName, file: opened, edits: recalled, reope
     const grid = account.grids.find(({name}) => name === sheet) ?? (file.sheets ? undefined : account.grids[0]);
     const isBlocked = Boolean(problem || account.problem || account.open.length);
     const chooseEncoding = async (encoding: string) =>
-      change({file: await reopen(encoding), edits: {...edits, encoding}});
+      change({file: await reopen(encoding), edits: {...choices.edits, encoding}});
 
     const redraw = () => {
       frame.show({
@@ -156,7 +181,7 @@ export function openFleetPreview({fileName, file: opened, edits: recalled, reope
         ],
         panel: renderPanel(view, {finished, problem: refusal || problem || account.problem}),
         status: isBlocked ? describeBlock(account, counts.open) : formatTotals(account.totals),
-        apply: isBlocked ? undefined : () => (finished ?? file.finish(account, edits)).apply()
+        apply: isBlocked ? undefined : apply
       });
       frame.grid.show(grid ? describeGrid(view, grid) : describeUnreadSheet(() => file.read(setSheets({}, [sheet]))));
       values.show(view);
@@ -179,7 +204,9 @@ export function openFleetPreview({fileName, file: opened, edits: recalled, reope
 
 function describeBlock({open}: Account, openRows: number): string {
   if (!open.length) return "The list cannot be imported as it is read now.";
-  return `Settle ${openRows ? `the ${formatCount(openRows, "open rows")}` : "the open questions"} to import.`;
+  const questions = open.filter(isQuestion).length;
+  if (questions) return `Answer ${formatCount(questions, "questions")} to import.`;
+  return `Settle ${formatCount(openRows, "open rows")} to import.`;
 }
 
 /**
@@ -189,12 +216,14 @@ function describeBlock({open}: Account, openRows: number): string {
 function createDrawScheduler(dialog: HTMLElement, draw: () => void): () => void {
   let isPressed = false;
   let isDue = false;
-  const schedule = () =>
-    setTimeout(() => {
-      if (!isDue || isPressed) return;
-      isDue = false;
-      draw();
-    });
+  const drawIfDue = () => {
+    if (!isDue || isPressed) return;
+    isDue = false;
+    draw();
+    dialog.classList.remove("outdated");
+  };
+  // A long list takes a while to read, so the browser first paints the control that changed.
+  const schedule = () => requestAnimationFrame(() => setTimeout(drawIfDue));
 
   // The list of a select takes the release of its own press.
   dialog.addEventListener("pointerdown", ({target}) => {
@@ -207,6 +236,7 @@ function createDrawScheduler(dialog: HTMLElement, draw: () => void): () => void 
     });
   return () => {
     isDue = true;
+    dialog.classList.add("outdated");
     schedule();
   };
 }

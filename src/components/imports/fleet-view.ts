@@ -17,8 +17,13 @@ export interface FleetView {
   readonly show: (sheet: string, filter: RowFilter) => void;
   /** Scrolls to the first row that an item keeps open. */
   readonly reveal: (item: OpenItem) => void;
+  /** Moves the focus to the field menu of a column. */
+  readonly revealColumn: (heading: string) => void;
   /** Moves the focus to the answers of an item. */
   readonly answer: (item: OpenItem) => void;
   /** Opens the values of a column beside an element. `row` is the index in the grid of a cell's row. */
   readonly openValues: (grid: Grid, heading: string, anchor: Element, row?: number) => void;
 }
+
+export const listReadSheets = ({reading, grids}: Account): readonly string[] =>
+  reading.sheets ?? grids.map(({name}) => name);

@@ -6,6 +6,12 @@ import {createDialog, showDialog} from "../dialog.js";
 import {createButton, type ElementChild, el, setText} from "../dom.js";
 import {createGrid, type Grid} from "./grid.js";
 
+/** A flag of Headroom in parentheses. Its quoted argument can have parentheses too. */
+const CLI_ADVICE =
+  / \((?:change with )?--(?:columns|cells|sheets|encoding|currency|existing-hosts|milestones|provider)(?: ["'].*?["']|[^)]*)\)/g;
+
+export const UNUSED_LABEL = "Not used";
+
 export interface PreviewFrame {
   readonly dialog: HTMLDialogElement;
   readonly grid: Grid;
@@ -54,6 +60,7 @@ export function createPreviewFrame(fileName: string, applyLabel: string, action?
     dialog,
     grid,
     open() {
+      document.querySelector<HTMLDialogElement>(".import-preview")?.close(); // A file was dropped on a preview.
       showDialog(dialog);
       dialog.querySelector("h2")?.focus();
     },
@@ -133,9 +140,4 @@ export const renderNotes = (notes: readonly string[]): ElementChild =>
 
 /** Writes an importer's message as a sentence, without the CLI's way to follow its advice. */
 export const toSentence = (message: string): string =>
-  upperFirst(
-    message.replace(
-      / \(--(?:(?:columns|cells|sheets) ".*?"|sheets|encoding|currency|existing-hosts|milestones|provider[^)]*)\)/g,
-      ""
-    )
-  ).replace(/(?<![.?])$/, ".");
+  upperFirst(message.replace(CLI_ADVICE, "")).replace(/(?<![.?])$/, ".");

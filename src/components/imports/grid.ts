@@ -49,7 +49,7 @@ const ROW_REM = 2;
 const SPARE_ROWS = 8;
 const MEASURED_ROWS = 100;
 const [MIN_CHARACTERS, MAX_CHARACTERS] = [10, 24];
-const MAX_HEAD_CHARACTERS = 17;
+const MAX_HEAD_CHARACTERS = 16;
 const MAX_CELL_LENGTH = 200;
 const ACTIVE_CELL = "import-active-cell";
 
@@ -159,7 +159,7 @@ export function createGrid(): Grid {
   function showMoreColumns(): void {
     const edge = more.parentElement?.getBoundingClientRect().left ?? 0;
     const hidden = [...head.querySelectorAll("select")].filter((menu) => menu.getBoundingClientRect().right > edge);
-    setText(more, hidden.length ? `${formatCount(hidden.length, "more columns")} ›` : "");
+    setText(more, hidden.length ? `+${formatCount(hidden.length, "columns")} ›` : "");
     more.hidden = !hidden.length;
   }
 
@@ -175,11 +175,12 @@ export function createGrid(): Grid {
     const {columns, rowCount, actions} = next;
     const sample = range(Math.min(rowCount, MEASURED_ROWS))
       .map(next.getRow)
-      .filter(({state}) => state !== "preamble");
+      .filter(({state}) => state !== "preamble" && state !== "header");
     const heads = columns.map(({head: controls, heading, field, state}, index) => {
       const longest = max(sample, ({cells}) => cells[index]?.length) ?? 0;
-      const headWidth = Math.min(Math.max(heading.length, field.length) + 4, MAX_HEAD_CHARACTERS);
-      const width = clamp(Math.max(longest, headWidth), MIN_CHARACTERS, MAX_CHARACTERS);
+      const longestWord = max(heading.split(" "), ({length}) => length) ?? 0;
+      const headWidth = Math.min(Math.max(longestWord, heading.length / 2, field.length) + 4, MAX_HEAD_CHARACTERS);
+      const width = clamp(Math.max(1.15 * longest, headWidth), MIN_CHARACTERS, MAX_CHARACTERS);
       return el("th", {scope: "col", class: state, style: `--characters: ${width}`, "aria-label": heading}, controls);
     });
 

@@ -2,15 +2,22 @@
 
 import {groups, sum} from "d3-array";
 import type {OpenItem} from "../../importers/fleet/account.js";
-import {editColumns, type Meaning, mergeReadings, setField, setMeaning} from "../../importers/fleet/reading.js";
+import {
+  editColumns,
+  type Meaning,
+  mergeReadings,
+  setField,
+  setMeaning,
+  setSheets
+} from "../../importers/fleet/reading.js";
 import {IGNORE_COLUMN} from "../../importers/table/fields.js";
 import {formatCount, formatNumber} from "../../lib/common/text/format.js";
-import {type ElementChild, el} from "../dom.js";
-import type {FleetView} from "./fleet-view.js";
+import {createButton, type ElementChild, el} from "../dom.js";
+import {type FleetView, listReadSheets} from "./fleet-view.js";
 import {createNamedButton, createNumberBox, toSentence} from "./frame.js";
 
 /** The next items of a column appear as these are settled, so that one column does not hide the others. */
-const MAX_ITEMS = 4;
+const MAX_ITEMS = 3;
 
 type RowNumbers = ReadonlyMap<OpenItem, readonly number[]>;
 
@@ -25,20 +32,35 @@ export function renderOpenItems(view: FleetView): ElementChild {
     el(
       "div",
       {class: "finding", role: "group", "aria-label": "Open rows"},
-      items.length > 2 && items[0]?.kind === "number" && renderColumnAnswers(view, items, numbers),
+      items.length > 1 && renderColumnAnswers(view, items, numbers),
       items
         .filter((item, index) => index < MAX_ITEMS || item === view.chosen)
         .map((item) => renderItem(view, item, numbers.get(item) ?? [])),
-      items.length > MAX_ITEMS && el("p", "aside", `${formatNumber(items.length - MAX_ITEMS)} more follow these.`)
+      items.length > MAX_ITEMS && el("p", "aside", `And ${formatNumber(items.length - MAX_ITEMS)} more.`)
     )
   );
 }
 
-function renderItem({edit, reveal, chosen}: FleetView, item: OpenItem, rows: readonly number[]): ElementChild {
+/** Returns whether an item is about a whole column or sheet, so that no row can be counted before it is settled. */
+export const isQuestion = ({kind}: OpenItem): boolean => kind === "column" || kind === "sheets";
+
+/** The tabs above the grid choose among the sheets, so one button is enough to confirm them. */
+const renderSheetsItem = ({account, edit}: FleetView, {reason}: OpenItem): ElementChild => [
+  el("p", "", toSentence(reason), " Click a sheet's name to see it, and check each one that counts."),
+  el(
+    "div",
+    "import-answer",
+    createButton("Use the checked sheets", () => edit((edits) => setSheets(edits, listReadSheets(account))))
+  )
+];
+
+function renderItem(view: FleetView, item: OpenItem, rows: readonly number[]): ElementChild {
+  if (item.kind === "sheets") return renderSheetsItem(view, item);
+  const {edit, reveal, chosen} = view;
   const {kind, reason, headings, text = "", answers} = item;
   const [heading = ""] = headings;
   const place = rows.length > 1 ? formatCount(rows.length, "rows") : `Row ${rows[0]}`;
-  const isAboutRows = rows.length > 0 && kind !== "column" && kind !== "sheets";
+  const isAboutRows = rows.length > 0 && !isQuestion(item);
 
   return [
     el(
@@ -62,22 +84,34 @@ function renderItem({edit, reveal, chosen}: FleetView, item: OpenItem, rows: rea
   ];
 }
 
-/** Renders the answers for all of a column's cells without a number. If there are many, the column is often wrong. */
+/** Renders the answers for all open values of a column. If many cells have no number, the column is often wrong. */
 function renderColumnAnswers({edit}: FleetView, items: readonly OpenItem[], numbers: RowNumbers): ElementChild {
-  const heading = items[0]?.headings[0] ?? "";
-  const rows = sum(items, (item) => numbers.get(item)?.length);
+  const [{kind, headings}] = items as [OpenItem];
+  const [heading = ""] = headings;
+  if (items.some(({text}) => text === undefined)) return undefined;
+
+  const rows = formatCount(
+    sum(items, (item) => numbers.get(item)?.length),
+    "rows"
+  );
   const settle = (meaning: Meaning) => {
     const values = Object.fromEntries(items.map(({text = ""}) => [text, meaning]));
     edit((edits) => mergeReadings(edits, editColumns([heading], {values})));
   };
+  const isNumber = kind === "number";
   return [
-    el("h3", "", `${formatCount(rows, "rows")} have no number in ${heading}`),
+    el("h3", "", isNumber ? `"${heading}" cannot be read in ${rows}` : `${rows} are open`),
     el(
       "div",
       "import-answer",
-      createNumberBox(`Number for all open cells in ${heading}`, undefined, settle),
+      isNumber
+        ? createNumberBox(`Number for all open cells in ${heading}`, undefined, settle)
+        : createNamedButton(kind === "role" ? "All are workers" : "Count all", heading, () =>
+            settle(kind === "role" ? "worker" : "count")
+          ),
       createNamedButton("Skip all", heading, () => settle("skip")),
-      createNamedButton("Ignore column", heading, () => edit((edits) => setField(edits, heading, IGNORE_COLUMN)))
+      isNumber &&
+        createNamedButton("Ignore column", heading, () => edit((edits) => setField(edits, heading, IGNORE_COLUMN)))
     )
   ];
 }

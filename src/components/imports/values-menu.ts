@@ -2,18 +2,18 @@
 
 import type {Grid, GridColumn, GridRow} from "../../importers/fleet/account.js";
 import {
-  editColumns,
   type Meaning,
-  mergeReadings,
+  type Reading,
   setCell,
   setFillsDown,
-  setHeaderRow
+  setHeaderRow,
+  setMeaning
 } from "../../importers/fleet/reading.js";
-import {IGNORE_COLUMN, inventoryFieldsByFileKind} from "../../importers/table/fields.js";
+import {IGNORE_COLUMN} from "../../importers/table/fields.js";
 import {formatCount, formatNumber} from "../../lib/common/text/format.js";
 import {createCloseButton} from "../dialog.js";
 import {createButton, type ElementChild, el} from "../dom.js";
-import {findCorrection, isDataRow} from "./fleet-grid.js";
+import {findCorrection, isCountField, isDataRow} from "./fleet-grid.js";
 import type {FleetView} from "./fleet-view.js";
 import {createCheckbox, createNamedButton, createNumberBox, createSelect} from "./frame.js";
 
@@ -33,7 +33,7 @@ export interface ValuesMenu {
 interface Value {
   readonly text: string;
   rows: number;
-  skipped: number;
+
   isOpen: boolean;
 }
 
@@ -78,15 +78,8 @@ export function createValuesMenu(dialog: HTMLElement): ValuesMenu {
     const all = listValues(view, column.heading, row?.cells[position] ?? "");
     const query = search.value.trim().toLowerCase();
     const matches = all.filter(({text}) => text.toLowerCase().includes(query));
-    const setAll = (getMeaning: (value: Value) => Meaning, values = matches) => {
-      const meanings = Object.fromEntries(values.map((value) => [value.text, getMeaning(value)]));
-      view.edit((edits) => mergeReadings(edits, editColumns([column.heading], {values: meanings})));
-    };
-    // A value that counts already keeps its role or number.
-    const keep = ({text}: Value): Meaning => {
-      const meaning = column.values[text];
-      return meaning === undefined || meaning === "skip" || meaning === "open" ? "count" : meaning;
-    };
+    const choose = (counted: readonly Value[], skipped: readonly Value[]) =>
+      view.edit((edits) => chooseValues(edits, column, counted, skipped));
 
     title.textContent = column.heading;
     top.replaceChildren(
@@ -99,16 +92,21 @@ export function createValuesMenu(dialog: HTMLElement): ValuesMenu {
     );
     search.hidden = all.length < MIN_SEARCHED;
     commands.replaceChildren(
-      el("span", "soft", query ? formatCount(matches.length, "values") : "All rows with a value"),
-      createButton("Count all", () => setAll(keep), "text-link"),
-      createButton("Skip all", () => setAll(() => "skip"), "text-link")
+      el("span", "soft", query ? formatCount(matches.length, "values") : "Rows by value"),
+      createButton("Count all", () => choose(matches, []), "text-link"),
+      createButton("Skip all", () => choose([], matches), "text-link")
     );
 
     const {scrollTop} = list;
     const lines = matches.slice(0, MAX_LISTED).map((value) =>
       renderValue(column, value, {
-        set: (meaning) => setAll(() => meaning ?? keep(value), [value]),
-        keepOnly: () => setAll((other) => (other === value ? keep(value) : "skip"), all)
+        set: (meaning) => view.edit((edits) => setMeaning(edits, column.heading, value.text, meaning)),
+        count: () => choose([value], []),
+        keepOnly: () =>
+          choose(
+            [value],
+            all.filter((other) => other !== value)
+          )
       })
     );
     const more = matches.length - MAX_LISTED;
@@ -147,15 +145,15 @@ export function createValuesMenu(dialog: HTMLElement): ValuesMenu {
 
 /** Lists a column's values in all sheets, in the order of the file. The value of the user's cell is first. */
 function listValues({account}: FleetView, heading: string, first: string): Value[] {
-  const values = new Map<string, Value>([[first, {text: first, rows: 0, skipped: 0, isOpen: false}]]);
+  const values = new Map<string, Value>([[first, {text: first, rows: 0, isOpen: false}]]);
   for (const {columns, rows} of account.grids) {
     const position = columns.findIndex((column) => column.heading === heading);
     for (const {cells, result} of position < 0 ? [] : rows.filter(isDataRow)) {
       const text = cells[position] ?? "";
-      const value = values.get(text) ?? {text, rows: 0, skipped: 0, isOpen: false};
+      const value = values.get(text) ?? {text, rows: 0, isOpen: false};
       values.set(text, value);
       value.rows++;
-      if (result.state === "skipped") value.skipped++;
+
       if (result.state === "open" && result.item.text !== undefined && result.item.headings[0] === heading)
         value.isOpen = true;
     }
@@ -163,18 +161,41 @@ function listValues({account}: FleetView, heading: string, first: string): Value
   return [...values.values()].filter(({rows}) => rows);
 }
 
-function renderValue(
-  {field, values}: GridColumn,
-  {text, rows, skipped, isOpen}: Value,
-  {set, keepOnly}: {set: (meaning?: Meaning) => void; keepOnly: () => void}
-): HTMLElement {
-  const meaning = Object.hasOwn(values, text) ? values[text] : undefined;
-  const name = text || "(empty)";
-  const isCounted = meaning === undefined ? skipped < rows : meaning !== "skip";
-  const box = createCheckbox(`Count ${name}`, isCounted && !isOpen, (isChecked) => set(isChecked ? undefined : "skip"));
-  box.indeterminate = isOpen;
+const getMeaning = ({values}: GridColumn, text: string): Meaning | undefined =>
+  Object.hasOwn(values, text) ? values[text] : undefined;
 
-  const isCount = field !== IGNORE_COLUMN && !inventoryFieldsByFileKind.classes[field]?.type;
+/** Counts some values and skips others. A value that counts again gets back the role or number that was proposed. */
+function chooseValues(
+  edits: Reading,
+  column: GridColumn,
+  counted: readonly Value[],
+  skipped: readonly Value[]
+): Reading {
+  const own = edits.columns?.[column.heading];
+  const values = new Map(Object.entries(own?.values ?? {}));
+  for (const {text} of skipped) values.set(text, "skip");
+  for (const {text} of counted) {
+    const meaning = getMeaning(column, text);
+    if (values.get(text) === "skip" && column.field !== "status") values.delete(text);
+    else if (meaning === "skip" || meaning === "open") values.set(text, "count");
+  }
+  return {...edits, columns: {...edits.columns, [column.heading]: {...own, values: Object.fromEntries(values)}}};
+}
+
+function renderValue(
+  column: GridColumn,
+  {text, rows, isOpen}: Value,
+  {set, count, keepOnly}: {set: (meaning: Meaning) => void; count: () => void; keepOnly: () => void}
+): HTMLElement {
+  const {field} = column;
+  const meaning = getMeaning(column, text);
+  const name = text || "(empty)";
+  const isCounted = meaning !== "skip";
+  const box = createCheckbox(`Count ${name}`, isCounted && meaning !== "open", (isChecked) =>
+    isChecked ? count() : set("skip")
+  );
+  box.indeterminate = meaning === "open";
+
   const number = typeof meaning === "number" ? meaning : undefined;
   const roles = [
     ["count", "As written"],
@@ -185,7 +206,7 @@ function renderValue(
     "li",
     isOpen ? "open" : "",
     el("label", "", box, el("span", text ? "" : "soft", name.slice(0, 120))),
-    isCount && !/^\d+$/.test(text) && createNumberBox(`Read ${name} as`, number, set),
+    isCountField(field) && !/^\d+$/.test(text) && createNumberBox(`Read ${name} as`, number, set),
     field === "nodeRole" &&
       isCounted &&
       createSelect(`Role of ${name}`, roles, String(meaning), (id) => set(id as Meaning)),
@@ -219,6 +240,7 @@ function renderCellEditor(
     key !== undefined && result.state === "skipped" && el("small", "", `Skipped because ${result.reason}.`),
     headerRow !== undefined &&
       headerRow !== number &&
+      !account.reading.isTransposed &&
       result.state !== "counted" &&
       createButton(`Use row ${number} as the header`, useAsHeader, "text-link")
   ];
