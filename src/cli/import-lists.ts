@@ -134,7 +134,7 @@ function importFleet(log: Log, ...list: Parameters<typeof readFleetList>): Impor
   }
 
   const describe = ({region, ...totals}: (typeof regions)[number]) =>
-    `${region || "no region"}: ${formatInventoryImportMessage(tables, "clusters/totals", totals)}`;
+    `${region ? `region ${region}` : "no region"}: ${formatInventoryImportMessage(tables, "clusters/totals", totals)}`;
   log([...shortenList(regions.length > 1 ? regions.map(describe) : []), `total: ${imported.totals}`]);
   return imported;
 }

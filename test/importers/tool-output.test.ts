@@ -59,7 +59,7 @@ describe("cluster lists from CLIs", () => {
       "az aks list -o json"
     ],
     ['{"items": [{"kind": ', "not valid JSON"],
-    ["name,workers 2026,workers 2027\na,4,40", "Which column has today's count?"]
+    ["name,workers 2026,workers 2027\na,4,40", "could be today's count"]
   ])("names the cause when it rejects %j", (text, cause) => {
     expect(() => readSizes(text, {resizesPlan: true})).toThrow(cause);
   });

@@ -31,6 +31,8 @@ export interface OpenItem {
   readonly kind: "sheets" | "column" | "row" | "number" | "status" | "role";
   /** One sentence without flags or a final period. */
   readonly reason: string;
+  /** What is wrong with a value, as a clause whose subject is its column. */
+  readonly detail?: string | undefined;
   readonly headings: readonly string[];
   /** The value to give a meaning, which is a cell or a word in one. */
   readonly text?: string | undefined;

@@ -66,7 +66,7 @@ export function applyReading(
   const meaningful = columns.filter(({values = {}}) => Object.keys(values).length > 0);
   const resolved = source.rows.flatMap((row, index) => {
     const outcome = resolveRow(written[index] ?? [], meaningful, lookUp(reading.rows, keys[index] ?? ""));
-    if ("cells" in outcome) return {...row, ...outcome, index};
+    if ("cells" in outcome) return {place: row.place, cells: outcome.cells, index, outcome};
     const name = byField.get("node") ?? byField.get("name") ?? columns[0];
     const text = written[index]?.[name?.index ?? 0] ?? "";
     results[index] = outcome.state === "doubtful" ? openRow(outcome.reason, name?.heading ?? "", text) : outcome;
@@ -90,13 +90,32 @@ export function applyReading(
   const name = source.isFromObjects || has("clusters") ? undefined : byField.get("name");
   const named = name ? splitRowsByName(resolved, name.index, "clusters", tables) : {rows: resolved, notes: []};
   const rows = named.rows.map((row): FleetRow => {
+    const {place, cells, index, outcome} = row;
+    const {sheet = "", section = 0, controlPlaneType} = source.rows[index] ?? {};
+    const {isControlPlane, roles} = outcome;
     const cell = (field: string) => row.cells[byField.get(field)?.index ?? -1] ?? "";
     const numberIn = (column: ColumnToFieldMapping, options: NumberParseOptions) => parse(row, column, options);
     const number = (field: string, options: NumberParseOptions) => {
       const column = byField.get(field);
       return column && numberIn(column, options);
     };
-    return {...row, name: cell("name") || row.place, cell, getHeading, number, numberIn};
+    const name = cell("name") || place;
+    // Spreading a row would take several times as long.
+    return {
+      place,
+      cells,
+      index,
+      sheet,
+      section,
+      controlPlaneType,
+      isControlPlane,
+      roles,
+      name,
+      cell,
+      getHeading,
+      number,
+      numberIn
+    };
   });
 
   // Turn the rows into clusters, whatever they stand for.
@@ -157,7 +176,7 @@ function resolveRow(
 ): ResolvedRow | Exclude<RowResult, CountedRow> | {state: "doubtful"; reason: string} {
   if (meaning === "skip") return {state: "skipped", reason: reason ?? "you left it out"};
 
-  const cells = [...written];
+  const cells = written.slice();
   let role: Meaning | undefined;
   let roles: FleetRow["roles"];
   let open: {state: "open"; item: OpenItem} | undefined;

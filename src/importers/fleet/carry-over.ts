@@ -143,11 +143,13 @@ function combine(recalled: Reading, edits: Reading): Reading {
   return mergeReadings({...recalled, columns: Object.fromEntries(columns)}, edits);
 }
 
-/** Lists the columns whose statuses are remembered. Dates and flags are not, because their heading says what they mean. */
+/** Lists the columns whose statuses are remembered. Dates, flags and remarks are not. */
 const listStatuses = (list: MappedList): string[] =>
   isStandard(list)
     ? []
-    : list.set.list("status").flatMap((column) => (findRowFilter(column, list.set) ? [] : column.heading));
+    : list.set
+        .list("status")
+        .flatMap((column) => (findRowFilter(column, list.set) || column.subject === "detail" ? [] : column.heading));
 
 /** Leaves open each status that the plan's reading does not know, unless a rule was just given for its column. */
 export function openNewValues(proposed: Reading, list: MappedList, recalled: Reading, edits: Reading): Reading {
@@ -189,10 +191,21 @@ export function toRemembered(
     list.columns.map(({heading, field}): [string, ColumnReading] => {
       const own = chosen.columns?.[heading] ?? {};
       if (!listStatuses(list).includes(heading)) return [heading, isComplete ? {...own, field} : own];
-      const settled = Object.entries(reading.columns?.[heading]?.values ?? {}).filter(
-        ([, meaning]) => meaning !== "open"
-      );
-      return [heading, {...own, field, rule: undefined, values: Object.fromEntries(settled)}];
+      const {values = {}} = reading.columns?.[heading] ?? {};
+      const texts = new Set([
+        ...Object.keys(own.values ?? {}),
+        ...(list.set.all.find((column) => column.heading === heading)?.filled ?? [])
+      ]);
+      const meanings = Array.from(texts, (text) => [text, Object.hasOwn(values, text) ? values[text] : "count"]);
+      return [
+        heading,
+        {
+          ...own,
+          field,
+          rule: undefined,
+          values: Object.fromEntries(meanings.filter(([, meaning]) => meaning !== "open"))
+        }
+      ];
     })
   );
   const keys = new Set(parts.flatMap(({list}) => list.keys));

@@ -102,7 +102,7 @@ export function convertRowsToClusterProfiles(
     return rows.flatMap((row) => {
       const {machines, isPods} = getControlPlane(row);
       const parts = row.nodes?.map(({index, isControlPlane}) => ({index, machines: 1, isControlPlane}));
-      return attempt(row.nodes ?? [row], () => [{...interpretRow(row, table, machines, isPods), parts}]);
+      return attempt(row.nodes ?? [row], () => [Object.assign(interpretRow(row, table, machines, isPods), {parts})]);
     });
 
   const hasOwnControlPlanes = !tool?.service && !has("controlPlaneMachines") && !has("controlPlaneReplicas");

@@ -41,17 +41,24 @@ export function listUnexplainedCounts(set: ColumnSet): Column[] {
 
 /**
  * Returns whether a column whose heading says nothing could be a further role. Such a column is next to the other
- * roles, and either has a standard size or is missing from some clusters. A score or a price is neither.
+ * roles, and has a standard size or is missing from some clusters. A score or a price is neither.
  */
 function mayBeRole({index, values}: Column, set: ColumnSet): boolean {
-  const roles = set.find("workers") ? set.list("workers", "otherMachines", ...CONTROL_PLANE_FIELDS) : [];
-  return roles.some((role) => Math.abs(role.index - index) === 1) && (values.includes(0) || new Set(values).size === 1);
+  const isBeside = (...fields: string[]) => set.list(...fields).some((size) => Math.abs(size.index - index) === 1);
+  if (!set.find(...CONTROL_PLANE_FIELDS) && values.includes(3) && values.every((value) => [0, 1, 3, 5].includes(value)))
+    return isBeside("workers", "machines");
+  const hasStandardSize = values.includes(0) || new Set(values).size === 1;
+  return (
+    Boolean(set.find("workers")) && hasStandardSize && isBeside("workers", "otherMachines", ...CONTROL_PLANE_FIELDS)
+  );
 }
 
 /** Lists the unused columns that could count further nodes or clusters. */
 export function listUnusedCounts(set: ColumnSet): Column[] {
   const counts = getRowKind(set) === "node" ? [] : listUnexplainedCounts(set);
-  return counts.filter((column) => (column.measure ? column.values.some(Boolean) : mayBeRole(column, set)));
+  return counts.filter((column) =>
+    column.measure || !set.find("machines", "workers") ? column.values.some(Boolean) : mayBeRole(column, set)
+  );
 }
 
 /**

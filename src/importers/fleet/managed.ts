@@ -55,11 +55,13 @@ export function createManagedMarker(
     return (listed || !selectsProvider(options) ? undefined : (recognizeProvider(service) ?? cloud)) ?? "";
   };
 
-  const providers = new Map<string, string | undefined>();
+  // An edit changes few rows, so each keeps its last result.
+  const last: {readonly key: readonly string[]; readonly provider: string | undefined}[] = [];
   return (row) => {
-    const key = `${row.index} ${row.name} ${row.cell("region")} ${row.cell("provider")}`;
-    if (!providers.has(key)) providers.set(key, findService(row));
-    const provider = providers.get(key);
+    const key = [row.name, row.cell("region"), row.cell("provider")];
+    if (!last[row.index]?.key.every((text, position) => text === key[position]))
+      last[row.index] = {key, provider: findService(row)};
+    const provider = last[row.index]?.provider;
     if (provider === undefined) return row;
     return {...row, isManaged: true, cell: (field) => (field === "provider" && provider) || row.cell(field)};
   };

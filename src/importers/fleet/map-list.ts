@@ -21,7 +21,7 @@ import {parseRawImportedTable} from "../table/source.js";
 import {findDataRows} from "../table/total-rows.js";
 import type {OpenItem} from "./account.js";
 import {type Column, ColumnSet, describeColumn, namesControlPlane} from "./columns.js";
-import {assignCounts, CONTROL_PLANE_FIELDS, findTwins, namesClusters} from "./count-columns.js";
+import {assignCounts, CONTROL_PLANE_FIELDS, namesClusters} from "./count-columns.js";
 import {resolveDates} from "./dated-columns.js";
 import {listUnexplainedCounts, listUnusedCounts} from "./doubts.js";
 import {NAME_HEADINGS, namesNodePool} from "./headings.js";
@@ -149,7 +149,7 @@ export function mapFleetTable(
     assignRowName(set);
     if (!hasToolSizes && !set.find("node")) assignCounts(set, source.title, options.geography);
 
-    const dates = dated.rivals.length ? dated.rivals : findTwins(set).map((column) => [column]);
+    const dates = dated.rivals;
     const keepOnly = (own: readonly Column[]) =>
       giveField(IGNORE_COLUMN, dates.filter((other) => other !== own).flat());
     const ignored = set.list(IGNORE_COLUMN).map(({index}) => index);
@@ -197,9 +197,19 @@ export function mapFleetTable(
     });
     leaveOpen("scope", unscoped, {"Per cluster": withScope("PerCluster"), "For the whole row": withScope("InRow")});
 
-    for (const column of isToolOutput ? [] : listUnusedCounts(set).filter(({measure}) => !measure))
+    const size = set.find("workers", "machines");
+    // A count gave way on purpose if the user chose another for the size.
+    const settled = ["clusters", "sites", "amount", ...(size && set.isFixed(size) ? ["machines", "workers"] : [])];
+    const isAboutNodes = ({measure, date}: Column) => !date && !settled.includes(measure ?? "");
+    for (const column of isToolOutput ? [] : listUnusedCounts(set).filter(isAboutNodes))
       leaveOpen("unused", [column], {
-        "Additional nodes": giveField("otherMachines", [column]),
+        ...(size && {"Additional nodes": giveField("otherMachines", [column])}),
+        ...(!(size && column.measure && column.qualifier) && {
+          "All nodes": mergeReadings(
+            giveField(IGNORE_COLUMN, set.list("workers", "machines")),
+            giveField("machines", [column])
+          )
+        }),
         ...(!set.find(...CONTROL_PLANE_FIELDS) && {"Control plane": giveField("controlPlaneMachines", [column])}),
         "Ignore it": giveField(IGNORE_COLUMN, [column])
       });
@@ -264,8 +274,7 @@ function listUnitless(set: ColumnSet): Column[] {
     ({isTotal, values}, _, all) => values.some(Boolean) && (!isTotal || all.length === 1)
   );
   const columns = [...set.list("clusters").filter(({measure}) => measure === "amount"), ...unexplained];
-  const isBare = columns.every(({measure}) => !measure || measure === "amount" || measure === "sites");
-  return isBare && !set.find("nodePool") ? columns : [];
+  return set.find("nodePool") ? [] : columns;
 }
 
 /** Returns the kind of a list of hosts or milestones, whose columns can also look like those of a fleet. */

@@ -45,6 +45,7 @@ export const openValue = memoize(
       item: {
         kind: kind === "word" ? "role" : kind,
         reason: `"${heading}" ${reason}`,
+        detail: reason,
         headings: [heading],
         text,
         answers
@@ -59,6 +60,7 @@ export const openRow = (reason: string, heading: string, name: string): OpenResu
   item: {
     kind: "row",
     reason: `${quoteForMessage(name)} may not be in service, because ${reason}`,
+    detail: `is ${quoteForMessage(name)}, which may not be in service, because ${reason}`,
     headings: [heading],
     text: name,
     answers: offer(heading, name, COUNT_OR_SKIP)

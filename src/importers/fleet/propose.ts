@@ -172,7 +172,11 @@ function proposeFilter(
 
   const isStatus = column.subject === "state" || column.subject === "status";
   const mayLeaveOut = (text: string) =>
-    kind !== "node" && kind !== "pool" && field !== "name" && !rule && (MANAGEMENT.test(text) || RETIRED.test(text));
+    kind !== "node" &&
+    kind !== "pool" &&
+    ["group", IGNORE_COLUMN].includes(field) &&
+    !rule &&
+    (MANAGEMENT.test(text) || RETIRED.test(text));
   const getMeaning = (text: string) =>
     isStatus && RETIRED.test(toStatus(text)) ? "skip" : mayLeaveOut(text) && "open";
   return {...mapValues(listValues(column), getMeaning), ...listed};

@@ -49,7 +49,11 @@ export function openFleetList(
   );
   const map = memoize(
     (reading: Reading) => {
-      const own = {...options, columns: pick(reading, "field"), sheets: reading.sheets};
+      const own = {
+        ...options,
+        columns: pick(reading, "field"),
+        sheets: reading.sheets?.length ? reading.sheets : undefined
+      };
       return mapFleetFile(contents, (sheet) => parse(sheet, reading, own), tables, own);
     },
     (reading) => [
@@ -106,10 +110,11 @@ export function openFleetList(
     });
     const notes = [...file.notes, ...new Set(file.lists.flatMap(({source, notes}) => [...source.notes, ...notes]))];
     return {
-      reading: parts.reduce((all, {reading}) => mergeReadings(all, reading), {
+      reading: {
+        ...parts.map(({reading}) => reading).reduce(mergeReadings),
         sheets: file.sheets.map(({name}) => name).filter(Boolean),
         isTransposed: file.sheets.some(({table}) => table.isTransposed)
-      } as Reading),
+      },
       format: file.lists[0]?.layout.format ?? "",
       rowKind: file.lists[0]?.kind ?? "cluster",
       grids,

@@ -165,6 +165,8 @@ export function createRowSizer(columns: readonly ReadColumn[]): (row: Row) => Ro
     if (added) values[field] = (values[field] ?? row.number(field, {min: 0, integer: !count}) ?? 0) + added;
 
     const region = (count ?? sizes[0])?.region;
+    if (!count && !label && !Object.keys(values).length && row.cell("name") === row.name) return [row];
+
     const sized = withValues(row, values);
     const name =
       [row.cell("name"), region ? "" : label].join(" ").trim() ||

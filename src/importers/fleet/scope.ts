@@ -4,7 +4,8 @@ import {sum} from "d3-array";
 import {allowedControlPlaneReplicaCounts} from "../../lib/inputs/scenario/parse.js";
 import type {RawImportedTableRow} from "../table/raw-table.js";
 import {type Column, type ColumnSet, estimateNumber} from "./columns.js";
-import {CONTROL_PLANE_FIELDS, isProductOf, listOwnSizes} from "./count-columns.js";
+import {CONTROL_PLANE_FIELDS, listOwnSizes} from "./count-columns.js";
+import {namesNodes} from "./headings.js";
 import type {Scope} from "./reading.js";
 
 export interface ScopeReading {
@@ -71,10 +72,13 @@ export function findScopes(
     return field.endsWith("InRow") ? "row" : field.endsWith("PerCluster") ? "cluster" : undefined;
   };
 
-  // Columns whose headings say nothing have the same scope, so the evidence of one holds for all.
-  const unstated = nodes.filter((each) => !readStated(each) && !each.column.isTotal);
-  const findShared = (read: (each: SizeSeries) => Scope | undefined, own: SizeSeries) =>
-    read(own) ?? (unstated.includes(own) ? unstated.map(read).find(Boolean) : undefined);
+  // Any other column of nodes could be their product, which a total row would not show.
+  const hasOthers = set
+    .list("ignore", "machines")
+    .some(
+      (column) =>
+        column.isNumeric && (column.isTotal || namesNodes(column)) && !nodes.some((each) => each.column === column)
+    );
   const matchesTotal = ({column, rows}: SizeSeries, scope: Scope): Scope | undefined => {
     const total = sum(rows, ({size, clusters}) => (scope === "row" ? size : size * clusters));
     return listStatedTotals(totalRows, column).some((stated) => isClose(stated, total)) ? scope : undefined;
@@ -82,19 +86,18 @@ export function findScopes(
   const prove = (each: SizeSeries): Scope | undefined =>
     (each.rows.every(({clusters}) => clusters <= 1) ? "cluster" : undefined) ??
     readStated(each) ??
-    findShared((other) => (isBelowCount(other) ? "cluster" : matchesTotal(other, "cluster")), each) ??
-    compareWithOtherSizes(each.column, set) ??
+    (isBelowCount(each) ? "cluster" : matchesTotal(each, "cluster")) ??
     (!each.column.isTotal && /\bper cluster\b/i.test(title) ? "cluster" : undefined) ??
     (each.column.isTotal
       ? undefined
       : controlPlanes.map((other) => readStated(other) ?? proveControlPlane(other)).find(Boolean)) ??
-    findShared((other) => matchesTotal(other, "row"), each);
+    (hasOthers ? undefined : matchesTotal(each, "row"));
 
   const scopes = new Map<Column, Scope>();
   const open: Column[] = [];
   for (const each of nodes) {
     const proven = prove(each);
-    const chosen = findShared(readChosen, each);
+    const chosen = readChosen(each);
     const suggested = each.column.isTotal ? "row" : undefined;
     const isMain = !set.list("otherMachines").includes(each.column);
     if (isMain && !(chosen ?? proven ?? suggested)) open.push(each.column);
@@ -132,37 +135,4 @@ const fitsWholeRow = ({rows}: SizeSeries): boolean =>
 function proveControlPlane(series: SizeSeries): Scope | undefined {
   if (series.rows.some(({size}) => size > MAX_CONTROL_PLANE)) return "row";
   return fitsWholeRow(series) ? undefined : "cluster";
-}
-
-/** Returns the scope that the list's other columns prove, because one of them is the product of the rest. */
-function compareWithOtherSizes(column: Column, set: ColumnSet): Scope | undefined {
-  const counts = set.list("clusters");
-  const sizes = set.all.filter(
-    ({measure, isNumeric, isTotal}) =>
-      isNumeric && (measure === "machines" || measure === "workers" || (isTotal && measure === "amount"))
-  );
-  const others = sizes.filter((other) => other !== column);
-  const roles = set.list("workers", "otherMachines", ...CONTROL_PLANE_FIELDS);
-  const whole = {values: column.values.map((_, row) => sum(roles, ({values}) => values[row]))};
-
-  if (
-    others.some(
-      (total) => isProductOf(total, column, counts) || (roles.includes(column) && isProductOf(total, whole, counts))
-    )
-  )
-    return "cluster";
-  if (others.some((mean) => isProductOf(column, mean, counts))) return "row";
-
-  // A total beside the workers can include a control plane that has no column.
-  const workers = set.find("workers");
-  const total = set.find("machines");
-  if (!workers || !total) return undefined;
-  const isPerCluster = (control: number) =>
-    isProductOf(total, {values: workers.values.map((value) => value + control)}, counts);
-  if (allowedControlPlaneReplicaCounts.some(isPerCluster)) return column === total ? "row" : "cluster";
-
-  // The total includes a control plane for each cluster, so the workers cover the row.
-  const controlPlane = set.find(...CONTROL_PLANE_FIELDS);
-  const rest = {...total, values: total.values.map((value, row) => value - (workers.values[row] ?? 0))};
-  return controlPlane && isProductOf(rest, controlPlane, counts) ? "row" : undefined;
 }

@@ -8,10 +8,11 @@ import {normalizeColumnHeading} from "../table/column-mapping.js";
 import {IGNORE_COLUMN, inventoryFieldsByFileKind} from "../table/fields.js";
 import type {InventoryImportOptions} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables} from "../table/messages.js";
+import {readLabel} from "../table/total-labels.js";
 import type {Account, Grid, GridRow, OpenItem} from "./account.js";
 import {formatFlag} from "./open-items.js";
 import {openFleetList} from "./read-fleet.js";
-import {editColumns, type Meaning, mergeReadings, type Reading, setField, setMeaning} from "./reading.js";
+import {editColumns, type Meaning, mergeReadings, type Reading, setField, setMeaning, TOTAL_ROW} from "./reading.js";
 import {toStatus} from "./status.js";
 import type {FleetSource} from "./workbook.js";
 
@@ -82,33 +83,45 @@ interface PlacedRow extends GridRow {
 
 const listRows = ({grids}: Account): PlacedRow[] => grids.flatMap((grid) => grid.rows.map((row) => ({...row, grid})));
 
-function nameRows(rows: readonly PlacedRow[], {grids, reading}: Account): string {
-  const names = rows.map(({grid, number, cells, key}) => {
-    const unit = grid.headerRow === undefined ? "item" : reading.isTransposed ? "column" : "row";
-    const name = key && (cells[grid.columns.findIndex(({field}) => field === "name")] || cells.find(Boolean));
-    return `${unit} ${number}${grids.length > 1 ? ` of ${JSON.stringify(grid.name)}` : ""}${name ? ` (${quoteForMessage(name)})` : ""}`;
-  });
-  return formatTruncatedList(names);
+function nameRow({grid, number}: PlacedRow, {grids, reading}: Account): string {
+  const unit = grid.headerRow === undefined ? "item" : reading.isTransposed ? "column" : "row";
+  return `${unit} ${number}${grids.length > 1 ? ` of ${JSON.stringify(grid.name)}` : ""}`;
 }
 
-/** Names the skipped rows, with one line for each reason. */
+const MAX_ROWS_PER_REASON = 5;
+
+/** Names the first rows that are skipped for each reason, and counts the others. */
 export function describeSkippedRows(account: Account): string[] {
   const skipped = listRows(account).flatMap((row) =>
     row.result.state === "skipped" ? {...row, reason: row.result.reason} : []
   );
-  return groups(skipped, ({reason}) => reason).map(
-    ([reason, rows]) => `skipped ${nameRows(rows, account)} because ${reason}`
-  );
+  const describe = (row: (typeof skipped)[number]) => {
+    const {grid, cells, key, reason} = row;
+    const label = reason === TOTAL_ROW ? cells.find((cell, index) => readLabel(cell, index)) : undefined;
+    const name =
+      key &&
+      (label ||
+        cells[grid.columns.findIndex(({field}) => field === "name")] ||
+        (reason !== TOTAL_ROW && cells.find(Boolean)));
+    return `skipped ${nameRow(row, account)}${name ? ` (${quoteForMessage(name)})` : ""} because ${reason}`;
+  };
+  return groups(skipped, ({reason}) => reason).flatMap(([, rows]) => {
+    const listed = rows.length > MAX_ROWS_PER_REASON + 1 ? rows.slice(0, MAX_ROWS_PER_REASON) : rows;
+    const rest = rows.length - listed.length;
+    return [...listed.map(describe), ...(rest ? [`skipped ${formatNumber(rest)} more rows for the same reason`] : [])];
+  });
 }
 
-/** Counts the rows of each state. */
-export function describeRowCounts(account: Account): string {
-  const rows = listRows(account);
-  const count = (state: string) => `${formatNumber(sum(rows, ({result}) => Number(result.state === state)))} ${state}`;
-  return `rows: ${["counted", "skipped", "open"].map(count).join(", ")}`;
+/** Counts the rows of each state that has any. */
+export function describeRowCounts({grids}: Account): string {
+  const counts = ["counted", "skipped", "open"].flatMap((state) => {
+    const count = sum(grids, ({rows}) => sum(rows, ({result}) => Number(result.state === state)));
+    return count || state === "counted" ? `${formatNumber(count)} ${state}` : [];
+  });
+  return `rows: ${counts.join(", ")}`;
 }
 
-const MAX_LISTED_ITEMS = 10;
+const MAX_LISTED_ITEMS = 6;
 
 /** Says what is open, with the flags that settle each item. Returns `undefined` if the list can be imported. */
 export function describeOpenRows(account: Account, tables: InventoryImportLookupTables): string | undefined {
@@ -116,13 +129,14 @@ export function describeOpenRows(account: Account, tables: InventoryImportLookup
   if (problem ?? !open.length) return problem;
 
   const rows = listRows(account).flatMap((row) => (row.result.state === "open" ? {...row, item: row.result.item} : []));
-  const describe = ({kind, reason, headings: [heading = ""], text, answers}: OpenItem) => {
+  const describe = ({kind, reason, detail, headings: [heading = ""], text, answers}: OpenItem) => {
     const own = rows.filter(({item}) => item.reason === reason && item.text === text);
     const number = formatFlag(setMeaning({}, heading, text ?? "", 0)).replace(/0(.)$/, "NUMBER$1");
     const flags = answers.map(({label, edit}) => `${label} (${formatFlag(edit)})`);
     return formatInventoryImportMessage(tables, "open/item", {
-      rows: text === undefined ? undefined : nameRows(own, account),
-      reason,
+      rows: detail && formatTruncatedList(own.map((row) => nameRow(row, account))),
+      heading,
+      reason: detail ?? reason,
       answers: [...(kind === "number" ? [`Enter a number (${number})`] : []), ...flags].join(", ")
     });
   };

@@ -12,9 +12,9 @@ const UNWELL =
   /^(?:(?:not ?|un)(?:ready|healthy|available|reachable|known)|degraded|error|failed|warning|offline|down|stopped|(?:in )?maintenance|(?:upgrad|provision|reconcil|scal|creat)ing)\b/i;
 const NO = /^(?:no|n|false|nein)$/i;
 export const RETIRED =
-  /^(?:decommissioned|decomm?(?:'?e?d)?|retired|deleted|destroyed|terminated|removed|cancell?ed|closed|stillgelegt|abgebaut)\b/i;
+  /^(?:decommissioned|decomm?(?:'?e?d)?|retired|deleted|destroyed|terminated|removed|cancell?ed|closed|abgebaut)\b/i;
 export const PLANNED =
-  /^(?:planned|proposed|future|requested|pending|on order|not (?:yet )?built|to be built|geplant|pr[eé]v[iu]\w*|planificado)\b/i;
+  /^(?:planned|proposed|future|requested|pending|on order|not (?:yet )?built|to be built|geplant|pr[eé]v[iu]\w*)\b/i;
 
 /** A column with more values holds remarks. */
 export const MAX_STATUSES = 10;
@@ -39,7 +39,7 @@ export const isUnwell = (cell: string): boolean => UNWELL.test(toStatus(cell));
 
 /** Returns whether a column's heading or its cells show that it holds a status. */
 export function holdsStatus(column: Column, set: ColumnSet): boolean {
-  if (set.isFixed(column)) return set.list("status").includes(column);
+  if (set.isFixed(column)) return set.list("status").includes(column) && column.subject !== "detail";
   if (column.isNumeric || !set.list(IGNORE_COLUMN, "status").includes(column)) return false;
 
   const values = countValues(column) > MAX_STATUSES ? [] : [...new Set(column.filled)];

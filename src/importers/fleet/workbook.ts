@@ -17,11 +17,11 @@ import {type MappedList, mapFleetTable, type SheetSource} from "./map-list.js";
 import {
   areParts,
   type Candidate,
-  dropRepeats,
   groupByHeader,
   isGrouped,
   listMissing,
   listsClusters,
+  mayRepeat,
   rateDetail,
   type Series,
   sumsUp
@@ -96,11 +96,8 @@ function mapWorkbook(
     );
 
   // The most detailed series is the fleet. Another can repeat it, sum it up, or list further clusters.
-  const versions: Candidate[] = [];
   const [main = [], ...others] = sort(
-    groupByHeader(inService.length ? inService : candidates).map((series) =>
-      chosen ? series : dropRepeats(series, versions, leaveOut, options)
-    ),
+    groupByHeader(inService.length ? inService : candidates),
     (series) => -rateDetail(series),
     (series) => -sum(series, ({table}) => table.rows.length)
   );
@@ -120,11 +117,12 @@ function mapWorkbook(
       const params = {sheets: listNames(series), names: listQuotedRowNames(missing.map((name) => ({name})))};
       if (missing.length) warnings.push(formatInventoryImportMessage(tables, "sheets/unmatched", params));
     } else if (!chosen && (sumsUp(series, main) || sumsUp(series, known))) leaveOut(series, "summary");
-    else if (chosen || listsClusters(series)) further.push(series);
+    else if (chosen || listsClusters(series) || areParts([...main, ...series], options)) further.push(series);
   }
 
   // Sheets that are all named for places or environments are parts of one fleet, however each is laid out.
-  const isSettled = chosen !== undefined || (!versions.length && areParts([...main, ...further.flat()], options));
+  const isSettled = chosen !== undefined || areParts([...main, ...further.flat()], options);
+  const versions = areParts(main, options) ? [] : main.filter((candidate) => mayRepeat(candidate, main));
   const parts = isSettled ? [main, ...further] : [main];
   const used = sort([...parts.flat(), ...joined], ({sheet}) => all.indexOf(sheet));
   const stacked = parts.map((series) =>
@@ -135,11 +133,12 @@ function mapWorkbook(
     return mapFleetTable(extended, tables, options);
   });
 
+  const places = further.filter((series) => areParts([...main, ...series], options));
   const readings = [
     [...main, ...joined],
     ...versions.map((version) => [version]),
-    ...(versions.length + further.length ? [[...main, ...joined, ...versions, ...further.flat()]] : []),
-    ...(further.length > 1 ? further.map((series) => [...main, ...joined, ...series]) : []),
+    ...(places.length && places.length < further.length ? [[...main, ...joined, ...places.flat()]] : []),
+    ...(further.length ? [[...main, ...joined, ...further.flat()]] : []),
     ...further
   ];
   const open: OpenItem = {
