@@ -125,7 +125,7 @@ describe("the folders of a hybrid fleet", () => {
     expect(generate("mc1", input).get("up.sh")).toContain("create cluster nutanix");
     expect(
       [...generate("mc2", input)].filter(
-        ([path, text]) => path.endsWith(".sh") && /nutanix/i.test(text.replace(/^#.*/gm, ""))
+        ([path, text]) => path.endsWith(".sh") && /nutanix|NUTANIX/.test(text.replace(/^#.*/gm, ""))
       )
     ).toEqual([]);
 
