@@ -11,12 +11,12 @@ import {IGNORE_COLUMN, inventoryFieldsByFileKind} from "../table/fields.js";
 import type {InventoryImportLookupTables} from "../table/messages.js";
 import type {RawImportedTableRow} from "../table/raw-table.js";
 import {splitRowsByName} from "../table/row-names.js";
-import type {CountedRow, OpenItem, RowResult} from "./account.js";
 import {splitCell} from "./cell-parts.js";
 import {convertRowsToClusterProfiles, type ImportedClusterProfile} from "./cluster-rows.js";
 import {openRow, openValue} from "./open-items.js";
 import {type Meaning, type Reading, type RowReading, TOTAL_ROW} from "./reading.js";
 import {countNodes, createRowSizer, type FleetRow, type ReadColumn, withValues} from "./reshape.js";
+import type {CountedRow, OpenItem, RowResult} from "./row-results.js";
 
 /** A table with what the reader needs besides a reading. */
 export interface ReadableTable extends MappedTable {

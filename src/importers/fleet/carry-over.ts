@@ -5,15 +5,15 @@ import {normalizeColumnHeading, toStandardUnitFieldId} from "../table/column-map
 import {IGNORE_COLUMN, inventoryFieldsByFileKind} from "../table/fields.js";
 import type {InventoryImportOptions} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables, quoteHeadings} from "../table/messages.js";
-import type {OpenItem} from "./account.js";
 import {PLACEHOLDER} from "./columns.js";
 import {SIZE_FIELDS} from "./count-columns.js";
 import type {MappedList} from "./map-list.js";
-import type {FleetPart} from "./read-fleet.js";
 import {type ColumnReading, editColumns, mergeReadings, type Reading} from "./reading.js";
 import {formatReading} from "./remembered.js";
+import type {OpenItem} from "./row-results.js";
 import {nameColumn} from "./sheet-layout.js";
 import {findRowFilter, RETIRED, toStatus} from "./status.js";
+import type {FleetPart} from "./targets.js";
 import type {FleetFile} from "./workbook.js";
 
 export interface CarriedReading {

@@ -34,12 +34,11 @@ import {checkTotals, listUnusedCounts} from "./doubts.js";
 import type {ClusterEntry, ClusterList} from "./fleet-rows.js";
 import {tabulateClusters} from "./fleet-rows.js";
 import {describeImportedFleet, type ImportedFleet} from "./imported-fleet.js";
-import type {FleetPart} from "./read-fleet.js";
 import {mergeSpellings, unescapeFormula} from "./region-spellings.js";
 import type {FleetRow} from "./reshape.js";
 import {placeClusters} from "./sites.js";
 import {restoreSpreadRows} from "./spread-rows.js";
-import {readTargets} from "./targets.js";
+import {type FleetPart, readTargets} from "./targets.js";
 import type {FleetFile} from "./workbook.js";
 
 export interface ClusterListResult extends InventoryImportResult<ClusterProfile[]> {

@@ -19,7 +19,6 @@ import {formatInventoryImportMessage, type InventoryImportLookupTables, quoteHea
 import type {ListSource, RawImportedTable, RawImportedTableRow} from "../table/raw-table.js";
 import {parseRawImportedTable} from "../table/source.js";
 import {findDataRows} from "../table/total-rows.js";
-import type {OpenItem} from "./account.js";
 import {type Column, ColumnSet, describeColumn, namesControlPlane} from "./columns.js";
 import {assignCounts, CONTROL_PLANE_FIELDS, namesClusters} from "./count-columns.js";
 import {resolveDates} from "./dated-columns.js";
@@ -28,6 +27,7 @@ import {NAME_HEADINGS, namesNodePool} from "./headings.js";
 import {assignPlaces} from "./place-columns.js";
 import {editColumns, mergeReadings, type Reading, type Scope} from "./reading.js";
 import {assignClusterParts, assignRowName, getRowKind, type RowKind} from "./row-kinds.js";
+import type {OpenItem} from "./row-results.js";
 import {findScopes} from "./scope.js";
 import {flattenSheet, getNumber, lacksHeader, nameColumn} from "./sheet-layout.js";
 import {assignTexts} from "./text-columns.js";
@@ -178,7 +178,7 @@ export function mapFleetTable(
     leaveOpen("unit", columns, {
       Nodes: mergeReadings(others, giveField("machines", columns.slice(0, 1))),
       Clusters: giveField("clusters", columns),
-      Neither: giveField(IGNORE_COLUMN, columns)
+      ...(namesClusters(set) && {Neither: giveField(IGNORE_COLUMN, columns)})
     });
   }
 

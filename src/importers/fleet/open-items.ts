@@ -5,8 +5,8 @@ import {quoteForMessage} from "../../lib/common/text/parse.js";
 import {toSheetChoice} from "../../lib/common/text/sheets.js";
 import {quoteShellWord} from "../../lib/common/text/shell.js";
 import {toOneLine} from "../table/messages.js";
-import type {OpenItem} from "./account.js";
 import {editColumns, type Meaning, type Reading} from "./reading.js";
+import type {OpenItem} from "./row-results.js";
 
 interface OpenResult {
   readonly state: "open";

@@ -21,13 +21,8 @@ import {mergeReadings, type Reading} from "./reading.js";
 import {mergeSpellings, toRegionName} from "./region-spellings.js";
 import {recallReading} from "./remembered.js";
 import {getNumber, nameColumn} from "./sheet-layout.js";
+import type {FleetPart} from "./targets.js";
 import {type FleetFile, type FleetSource, mapFleetFile} from "./workbook.js";
-
-/** One table of a file, with its reading and what came of it. */
-export interface FleetPart extends Ledger {
-  readonly list: MappedList & ReadableTable;
-  readonly reading: Reading;
-}
 
 /**
  * Returns the function that reads a list with some edits. An edit to a row or a value reuses the proposal. The function

@@ -9,12 +9,18 @@ import {sumClustersAndMachinesInProfiles} from "../../lib/inputs/scenario/parse.
 import {IGNORE_COLUMN} from "../table/fields.js";
 import type {InventoryImportOptions} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables, quoteHeadings} from "../table/messages.js";
-import {applyReading} from "./apply-reading.js";
+import {applyReading, type Ledger, type ReadableTable} from "./apply-reading.js";
 import type {ImportedClusterProfile} from "./cluster-rows.js";
 import {type Column, estimateNumber, PLACEHOLDER} from "./columns.js";
+import type {MappedList} from "./map-list.js";
 import {formatFlag} from "./open-items.js";
-import type {FleetPart} from "./read-fleet.js";
-import {editColumns, UNBUILT_ROW} from "./reading.js";
+import {editColumns, type Reading, UNBUILT_ROW} from "./reading.js";
+
+/** One table of a file, with its reading and what came of it. */
+export interface FleetPart extends Ledger {
+  readonly list: MappedList & ReadableTable;
+  readonly reading: Reading;
+}
 
 /** The fleet that a list gives for a later date. */
 export interface DatedTarget {

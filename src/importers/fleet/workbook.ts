@@ -9,11 +9,11 @@ import type {InventoryImportOptions} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "../table/messages.js";
 import type {ListSource, RawImportedTable} from "../table/raw-table.js";
 import {getSheetText, identifyHeader, stackSheets} from "../table/sheets.js";
-import type {OpenItem} from "./account.js";
 import type {Column} from "./columns.js";
 import {namesClusters, SIZE_FIELDS} from "./count-columns.js";
 import {namesIdentifier} from "./headings.js";
 import {type MappedList, mapFleetTable, type SheetSource} from "./map-list.js";
+import type {OpenItem} from "./row-results.js";
 import {
   areParts,
   type Candidate,
