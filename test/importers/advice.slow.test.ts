@@ -27,7 +27,8 @@ test.each(["classes", "existing-hosts", "vm-sizes", "milestones", "price-file"])
     for (const name of readdirSync(LISTS)) {
       for (const mapping of listMappings((await importList(flag, `${LISTS}/${name}`)).said)) {
         const {said} = await followAdvice(flag, `${LISTS}/${name}`, "--columns", mapping);
-        expect.soft(said, `${name}: ${mapping}`).toMatch(/: total: |replace --price-file/);
+        // A fleet list can still have cells to settle, each with its own flag.
+        expect.soft(said, `${name}: ${mapping}`).toMatch(/: total: |replace --price-file|\(--cells /);
         followed++;
       }
     }
