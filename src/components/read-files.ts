@@ -6,10 +6,13 @@ import {getErrorMessage} from "../lib/common/text/parse.js";
 import {type ScenarioInput, scenarioFields} from "../lib/inputs/scenario/fields.js";
 import {parseScenarioFile} from "../lib/inputs/scenario/file.js";
 import {isFleetText, isWebPage, isYaml} from "../lib/inputs/scenario/file-kinds.js";
-import type {ScenarioWithAlternatives} from "../lib/inputs/scenario/link.js";
+import type {ParsedScenarioQuery, ScenarioWithAlternatives} from "../lib/inputs/scenario/link.js";
 import {readUploadedBytes} from "./files.js";
 import {openFleetTable} from "./fleet/open.js";
-import type {OpenWorkbook} from "./scenario/open-files.js";
+
+/** Opens a workbook, and reports any parsing errors. */
+export type OpenWorkbook = (opened: ParsedScenarioQuery, message: string) => Promise<void>;
+
 import type {HealthCheckFileInput} from "./snapshot-input.js";
 import {readSavedPriceBook, savePriceBook} from "./state/storage.js";
 import type {ScenarioStore} from "./state/store.js";

@@ -9,8 +9,8 @@ import {formatMonthAndYear} from "../../lib/common/text/dates.js";
 import {formatCount, formatNumber} from "../../lib/common/text/format.js";
 import {createButton, type ElementChild, el} from "../dom.js";
 import {getFieldLabel, isCountField} from "./fleet-grid.js";
-import type {FinishedFleet} from "./fleet-preview.js";
-import type {FleetView} from "./fleet-view.js";
+
+import type {FinishedFleet, FleetView} from "./fleet-view.js";
 import {createNamedButton, createSelect, renderNotes, toSentence} from "./frame.js";
 import {renderOpenItems} from "./open-items.js";
 

@@ -3,7 +3,7 @@
 
 import {sum} from "d3-array";
 import type {Account, OpenItem} from "../../importers/fleet/account.js";
-import type {ImportedFleet} from "../../importers/fleet/imported-fleet.js";
+
 import {type Reading, setSheets} from "../../importers/fleet/reading.js";
 import type {DecodedSheet} from "../../lib/common/text/files.js";
 import {formatCount} from "../../lib/common/text/format.js";
@@ -13,18 +13,10 @@ import {renderEncoding} from "./encoding.js";
 import {describeGrid, describeUnreadSheet, listShownRows, nameFieldMenu} from "./fleet-grid.js";
 import {formatTotals, renderPanel} from "./fleet-panel.js";
 import {countRows, renderLayout, renderRowFilter, renderSheetTabs} from "./fleet-settings.js";
-import type {FleetView, RowFilter} from "./fleet-view.js";
+import type {FinishedFleet, FleetView, RowFilter} from "./fleet-view.js";
 import {createPreviewFrame, keepFocus} from "./frame.js";
 import {isQuestion} from "./open-items.js";
 import {createValuesMenu} from "./values-menu.js";
-
-export interface FinishedFleet {
-  /** It differs from the first account if the list changes the plan's provider. */
-  readonly account: Account;
-  readonly fleet: ImportedFleet | undefined;
-  readonly notes: readonly string[];
-  readonly apply: () => void;
-}
 
 export interface FleetFile {
   readonly sheets?: readonly DecodedSheet[] | undefined;

@@ -1,9 +1,18 @@
 // Declares what the parts of a cluster list's preview draw, and the commands that they give.
 
 import type {Account, Grid, OpenItem} from "../../importers/fleet/account.js";
+import type {ImportedFleet} from "../../importers/fleet/imported-fleet.js";
 import type {Reading} from "../../importers/fleet/reading.js";
 
 export type RowFilter = "all" | "counted" | "skipped" | "open";
+
+export interface FinishedFleet {
+  /** It differs from the first account if the list changes the plan's provider. */
+  readonly account: Account;
+  readonly fleet: ImportedFleet | undefined;
+  readonly notes: readonly string[];
+  readonly apply: () => void;
+}
 
 export interface FleetView {
   readonly account: Account;

@@ -7,6 +7,7 @@ import {completeScenario, pickChosenFields} from "../../lib/inputs/scenario/scen
 import {createButton} from "../dom.js";
 import {createDropdownMenu, createFilePickerButton, downloadFile, formatDownloadFileName} from "../files.js";
 import {printCompletePage} from "../print.js";
+import type {OpenWorkbook} from "../read-files.js";
 import {readLastPlan} from "../state/browser-storage.js";
 import {openOtherPlan} from "../state/live-plan.js";
 import {recordWorkbook} from "../state/results.js";
@@ -14,7 +15,7 @@ import {readSiteComparison, readSitePlan} from "../state/site-plan.js";
 import type {ScenarioStore} from "../state/store.js";
 import {isSavedWebPage} from "../state/today.js";
 import {formatShareUrl, isServedLocally} from "../state/url.js";
-import {type OpenWorkbook, openFiles} from "./open-files.js";
+import {openFiles} from "./open-files.js";
 
 /** Creates the File menu. */
 export function createFileMenu(store: ScenarioStore, open: OpenWorkbook): HTMLElement {

@@ -1,10 +1,7 @@
 // Takes the files that the user opens or drops, on any page. The code that reads them loads on first use.
 
-import type {ParsedScenarioQuery} from "../../lib/inputs/scenario/link.js";
+import type {OpenWorkbook} from "../read-files.js";
 import type {ScenarioStore} from "../state/store.js";
-
-/** Opens a workbook, and reports any parsing errors. */
-export type OpenWorkbook = (opened: ParsedScenarioQuery, message: string) => Promise<void>;
 
 export function openFiles(store: ScenarioStore, open: OpenWorkbook, files: readonly File[]): Promise<void> {
   return import("../read-files.js").then(
