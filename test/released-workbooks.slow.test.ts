@@ -44,7 +44,10 @@ function listColumns(current: ScenarioInput, comparison: string): string[] {
     const {input} = applyOption(sheet, option);
     // Release 0.12.0 left out the platform's etcd writes, whose replication costs about $1/month in a cloud.
     const overrides = {...input.overrides, "writes/argo-cd/writesPerSecond": 0};
-    const tco = formatUsdInCurrency(plan({...input, overrides}, {today}).summary.tcoUsd ?? 0, getDisplayCurrency(input));
+    const tco = formatUsdInCurrency(
+      plan({...input, overrides}, {today}).summary.tcoUsd ?? 0,
+      getDisplayCurrency(input)
+    );
     return describeColumn(tco, option.id === sheet.selected);
   });
   return columns.sort();

@@ -1,5 +1,6 @@
 // Finds the kubelet's pod limit that a plan's workers rely on.
 
+import {memoize} from "../../common/engine/memoize.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {createSizingContext} from "../base/context.js";
@@ -10,7 +11,7 @@ import type {Plan} from "./values.js";
  * Returns the maxPods to set on the workers, apart from those for hosted control planes. It is the usual limit unless a
  * pool needs more before the plan's nodes are full, because raising it replaces the nodes of a running cluster.
  */
-export function findPlannedPodLimit(planned: Plan, catalog: Catalog): number {
+export const findPlannedPodLimit = memoize((planned: Plan, catalog: Catalog): number => {
   const usual = getModelParameterRow(createSizingContext(planned.scenario, catalog).catalog, "node-pods").value;
   const listRaised = ({evaluation}: Plan) =>
     evaluation.pools.filter(
@@ -24,4 +25,4 @@ export function findPlannedPodLimit(planned: Plan, catalog: Catalog): number {
     return capacity.planAt(Math.max(planned.scenario.clusters, capacity.within().clusters), "hardware");
   };
   return findNeeded(planned) ?? findNeeded(planFullNodes()) ?? usual;
-}
+});
