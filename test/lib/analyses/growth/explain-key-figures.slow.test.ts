@@ -95,7 +95,8 @@ describe("the library", () => {
   });
 
   test("traces pod slots to the pods of the fleet", () => {
-    const {terms = []} = explain({clusters: 300, sizedFor: "first-order"}, "summary.capacityClusters", {today: TODAY});
+    const input = {clusters: 300, sizedFor: "first-order", overrides: {"rule/node-pods": 110}} as const;
+    const {terms = []} = explain(input, "summary.capacityClusters", {today: TODAY});
     const [required, usable] = terms.find(({label}) => label.endsWith("pod slots"))?.terms ?? [];
 
     expect(required?.value).toBeGreaterThan(Number(usable?.value));
