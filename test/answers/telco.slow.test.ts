@@ -14,7 +14,13 @@ import {type OpenPlan, openPlan} from "./user.js";
 // Which what-ifs are free depends on the room that is left on the servers, so the size of NKP is held still.
 // With a license price of 0, servers are chosen by the TCO that is shown.
 const {input: telco, today} = referenceCases.telco();
-const input = {...telco, ...LIGHT_NKP, prices: {...telco.prices, "onprem/licence-usd-per-core": 0}};
+const overrides = {
+  ...LIGHT_NKP.overrides,
+  "limit/nkp-clusters": 3_619,
+  "writes/nkp/writesPerSecond": 0,
+  "writes/nkp/writesPerClusterHour": 0
+};
+const input = {...telco, ...LIGHT_NKP, overrides, prices: {...telco.prices, "onprem/licence-usd-per-core": 0}};
 const baseline = openPlan(input, today);
 const change = (changes: ScenarioInput) => openPlan(new ScenarioStore(catalog, input).preview(changes) ?? {}, today);
 const getTco = (plan: OpenPlan) => Math.round(Number(plan.forecast().money?.tco));

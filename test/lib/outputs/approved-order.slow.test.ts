@@ -142,8 +142,11 @@ test.each(released)("approval %# from an earlier release stays in the files", (i
 
 test.each(released.slice(-8))("approval %# from 0.7.0 or 0.8.0 orders nothing more on its forecast", (input) => {
   // Those releases counted too little for Ceph and nothing for the observers, whose workers are rightly ordered now.
+  // So is a larger control plane for NKP's own objects.
   const components = {...input.components, ...LIGHT_NKP.components};
-  expect(getOrder(forecast({...input, components}), 0).filter(({quantity}) => quantity > 0)).toEqual([]);
+  expect(
+    getOrder(forecast({...input, components, tenants: LIGHT_NKP.tenants}), 0).filter(({quantity}) => quantity > 0)
+  ).toEqual([]);
 });
 
 describe.each([

@@ -90,8 +90,11 @@ describe("the Mutual plan", () => {
 describe("the recommendation", () => {
   test("has two hubs if a third only adds cost", () => {
     const regions = inCities({Warsaw: 0.56, Dallas: 0.23, Frankfurt: 0.11, "Los Angeles": 0.1});
+    const withoutNkpLimit = {overrides: {"limit/nkp-clusters": 3_619}};
     const input = {clusters: 1_490, machines: 22_350, ...regions, hosts: "new", survive: "region"} as const;
-    const best = compare({...input, sizedFor: "first-order"}).rows.find(({isRecommended}) => isRecommended);
+    const best = compare({...input, ...withoutNkpLimit, sizedFor: "first-order"}).rows.find(
+      ({isRecommended}) => isRecommended
+    );
     expect(best).toMatchObject({hubs: ["Warsaw", "Dallas"], isLowestCost: true, isCurrent: false});
   });
 
