@@ -142,10 +142,13 @@ test.each(released)("approval %# from an earlier release stays in the files", (i
 
 test.each(released.slice(-8))("approval %# from 0.7.0 or 0.8.0 orders nothing more on its forecast", (input) => {
   // Those releases counted too little for Ceph and nothing for the observers, whose workers are rightly ordered now.
-  // So is a larger control plane for NKP's own objects.
+  // So is a larger control plane for NKP's own objects and writes.
   const components = {...input.components, ...LIGHT_NKP.components};
+  const overrides = {...input.overrides, "writes/nkp/writesPerSecond": 0, "writes/nkp/writesPerClusterHour": 0};
   expect(
-    getOrder(forecast({...input, components, tenants: LIGHT_NKP.tenants}), 0).filter(({quantity}) => quantity > 0)
+    getOrder(forecast({...input, components, tenants: LIGHT_NKP.tenants, overrides}), 0).filter(
+      ({quantity}) => quantity > 0
+    )
   ).toEqual([]);
 });
 
