@@ -6,6 +6,7 @@ import {memoize} from "../../common/engine/memoize.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
+import {isQuorumPool} from "../../inputs/scenario/pool-choices.js";
 import {mapCpuAndMemory} from "../base/resources.js";
 import type {ClusterDemand} from "../design/demand.js";
 import {isSmaller, matchClusters, type NodePool} from "../design/design.js";
@@ -77,6 +78,8 @@ function needsMoreHardware(full: NamedSubfleet, relieved: NamedSubfleet): boolea
 function hasLargerNodes(pool: NodePool, others: readonly NodePool[], {context}: ClusterDemand): boolean {
   const other = findPool(others, pool.role);
   if (!other) return true;
+  // Fewer of the larger workers carry the same load, so their size wastes nothing.
+  if (!isQuorumPool(pool.role)) return false;
 
   // In a cloud, a pool has the size that it requires, and gets the instance type that holds it.
   const getSize = (from: NodePool) => mapCpuAndMemory((key) => planned(from[key]));
