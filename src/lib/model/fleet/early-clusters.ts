@@ -1,28 +1,30 @@
 // Finds the management clusters that a new plan builds before it needs them. Nodes are never given back, so a management
 // cluster that fills up before the next one is added keeps its large nodes for good.
 
-import {bisector, range} from "d3-array";
+import {bisector, range, sum} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {isQuorumPool} from "../../inputs/scenario/pool-choices.js";
-import {mapCpuAndMemory} from "../base/resources.js";
 import type {ClusterDemand} from "../design/demand.js";
 import {isSmaller, matchClusters, type NodePool} from "../design/design.js";
 import {scaleScenarioToClusterCount} from "../placement/fleet-scaling.js";
-import {getNodeCatalog, holds} from "../sizes/node-catalog.js";
 import {findPeak, resolveGrowth} from "./calendar.js";
 import type {NamedSubfleet} from "./cluster-count.js";
+import {pricePools} from "./enlarge-pools.js";
 import {hasAutomaticCount} from "./lookahead.js";
 import {withFleetSize} from "./projection.js";
-import {findPool, planned} from "./resize-pool.js";
+import {findPool} from "./resize-pool.js";
 
 /** Designs one subfleet of a fleet, with the fewest management clusters. */
 type Solve = (fleet: Scenario) => NamedSubfleet | undefined;
 
 /** Designs are compared at fleet sizes that are this factor apart. */
 const SIZE_STEP = 1.02;
+
+/** At this share of another management cluster, larger nodes cost as much in three years as that cluster does in one. */
+const MIN_EXCESS = 1 / 3;
 
 /** Returns the largest fleet for which a plan builds early, or `undefined` if it builds nothing early. */
 export function findEarlyFleet(scenario: Scenario, catalog: Catalog): Scenario | undefined {
@@ -63,26 +65,25 @@ export function countEarlyClusters(scenario: Scenario, first: Scenario, last: Sc
   return early;
 }
 
-/** Returns whether full management clusters have larger nodes, another tier or more hardware in all than relieved ones. */
+/**
+ * Returns whether full management clusters need more hardware in all than relieved ones, or else so much more in larger
+ * nodes and further tiers that adding the next one early pays.
+ */
 function needsMoreHardware(full: NamedSubfleet, relieved: NamedSubfleet): boolean {
-  const listPools = ({sized}: NamedSubfleet) => sized.flatMap(({rows}): readonly NodePool[] => rows());
-  if (!isSmaller(listPools(full), listPools(relieved))) return true;
+  const listPools = (sized: NamedSubfleet["sized"]) => sized.flatMap(({rows}): readonly NodePool[] => rows());
+  if (!isSmaller(listPools(full.sized), listPools(relieved.sized))) return true;
 
-  const clusters = relieved.sized.map(({fleetShare: {region}, rows}) => ({region, rows}));
-  return matchClusters(full.parts, {clusters}).some((after, index) => {
-    const before = full.sized[index];
-    return after && before?.rows().some((pool) => hasLargerNodes(pool, after.rows(), before.clusterDemand));
-  });
+  const clusters = relieved.sized.map((cluster) => ({...cluster, region: cluster.fleetShare.region}));
+  const counterparts = matchClusters(full.parts, {clusters});
+  const excess = sum(full.sized, ({rows, clusterDemand}, index) =>
+    priceExcess(rows(), counterparts[index]?.rows() ?? rows(), clusterDemand)
+  );
+  const added = clusters.filter((cluster) => !counterparts.includes(cluster));
+  return excess > MIN_EXCESS * sum(added, ({rows, clusterDemand}) => pricePools(rows(), clusterDemand));
 }
 
-function hasLargerNodes(pool: NodePool, others: readonly NodePool[], {context}: ClusterDemand): boolean {
-  const other = findPool(others, pool.role);
-  if (!other) return true;
-  // Fewer of the larger workers carry the same load, so their size wastes nothing.
-  if (!isQuorumPool(pool.role)) return false;
-
-  // In a cloud, a pool has the size that it requires, and gets the instance type that holds it.
-  const getSize = (from: NodePool) => mapCpuAndMemory((key) => planned(from[key]));
-  const ordered = getNodeCatalog(context).offers.find((offer) => holds(offer, getSize(other)));
-  return ordered !== undefined && !holds(ordered, getSize(pool));
+/** Prices the larger control plane and etcd nodes, and the further tiers. Workers only add up to what the load needs. */
+function priceExcess(pools: readonly NodePool[], relieved: readonly NodePool[], demand: ClusterDemand): number {
+  const isCounted = ({role}: NodePool) => isQuorumPool(role) || !findPool(relieved, role);
+  return pricePools(pools.filter(isCounted), demand) - pricePools(relieved.filter(isCounted), demand);
 }

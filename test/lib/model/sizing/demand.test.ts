@@ -31,7 +31,7 @@ describe("the management cluster load model", () => {
     expect(demand.etcdCleanMB.likely).toBeCloseTo(12 + 1.2 * stored, 6);
     expect(demand.etcdDbMB.likely).toBeCloseTo(12 + 1.2 * (stored + 40 * 500 * 0.0057), 6);
     // NKP has 400 series per cluster, and one for the certificate of each control plane machine.
-    expect(demand.capiSeries.likely).toBe(500 * 400 + 1_500);
+    expect(planSingleCluster({clusters: 500, machines: 10_000}).capiSeries.likely).toBe(500 * 400 + 1_500);
     expect([demand.controlPlaneMachines, demand.workers, demand.machineDeployments]).toEqual([1_500, 8_500, 500]);
   });
 
