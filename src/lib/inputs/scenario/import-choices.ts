@@ -14,7 +14,7 @@ const splitPairs = (text: string) =>
 export function migrateImportChoices<Value>(entries: readonly [string, Value][]): [string, Value | string][] {
   const findKey = ([name, value]: [string, Value]) =>
     typeof value === "string" ? formerKeys.find((key) => name === key || name === toFlagName(key)) : undefined;
-  const former = new Map(entries.map((entry) => [findKey(entry), String(entry[1])]));
+  const former = new Map(entries.filter(findKey).map((entry) => [findKey(entry), String(entry[1])]));
   const [fields = "", rules = "", sheets, encoding] = formerKeys.map((key) => former.get(key) || undefined);
   const others = entries.filter((entry) => !findKey(entry));
   if (!(fields || rules || sheets || encoding) || others.some(([name, value]) => name === "fleetReading" && value))

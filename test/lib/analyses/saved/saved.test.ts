@@ -65,7 +65,7 @@ describe("a newly saved plan", () => {
     [13_000, 3]
   ])("keeps its two management clusters if a limit of %i machines calls for %i", (machines, needed) => {
     const catalog = release(machines);
-    expect(planBom(fleet, catalog).ordered.management.clusters).toBe(needed);
+    expect(planBom({...fleet, lookahead: "first-period"}, catalog).ordered.management.clusters).toBe(needed);
     expect(open(link, catalog).ordered.management.clusters).toBe(2);
   });
 
