@@ -246,7 +246,7 @@ describe("a stored sheet", () => {
   test("keeps the defaults of its version in every option", () => {
     const {sheet} = read((stored) => ({...stored, version: 9}), applyLegacyDefaults(store.value, 9));
     const expected = [plan, {...plan, ...failover}].map((input) => getTco(applyLegacyDefaults(input, 9)));
-    expect(expected).not.toEqual([plan, {...plan, ...failover}].map(getTco));
+    expect(expected[0]).not.toBe(getTco(plan));
     expect(listPlans(sheet as Sheet).map(getTco)).toEqual(expected);
   });
 });

@@ -80,3 +80,10 @@ describe("new servers", () => {
     expect(vmManagers.map(({region}) => region)).toEqual(["north", "south"]);
   });
 });
+
+test("a fleet that grows 28-fold builds nothing for its last years at the start", () => {
+  // Its 16 clusters become 88 in the first six months, and 448 by the horizon.
+  const fleet: ScenarioInput = {clusters: 16, provider: "oci", platform: "gdc", centraliseMetrics: true};
+  const counts = listCounts({...fleet, mode: "linear", per: "month", clustersNumber: 12});
+  expect(counts[0]).toBeLessThanOrEqual((counts.at(-1) ?? 0) / 2);
+});

@@ -23,6 +23,9 @@ type Solve = (fleet: Scenario) => NamedSubfleet | undefined;
 /** Designs are compared at fleet sizes that are this factor apart. */
 const SIZE_STEP = 1.02;
 
+/** Nothing is built early for a fleet that is over this many times the first period's, because it would stand empty. */
+const MAX_GROWTH = 2;
+
 /** At this share of another management cluster, larger nodes cost as much in three years as that cluster does in one. */
 const MIN_EXCESS = 1 / 3;
 
@@ -49,7 +52,8 @@ export function countEarlyClusters(scenario: Scenario, first: Scenario, last: Sc
 
   // The sizes do not depend on today's fleet, so that a larger fleet never starts with fewer management clusters.
   const toStep = (clusters: number) => Math.log(clusters) / Math.log(SIZE_STEP);
-  const steps = range(Math.floor(toStep(first.clusters)), Math.ceil(toStep(last.clusters)) + 1);
+  const largest = Math.min(last.clusters, MAX_GROWTH * first.clusters);
+  const steps = range(Math.floor(toStep(first.clusters)), Math.ceil(toStep(largest)) + 1);
   const solveAt = memoize((step: number) =>
     solve(scaleScenarioToClusterCount(scenario, Math.round(SIZE_STEP ** step)))
   );

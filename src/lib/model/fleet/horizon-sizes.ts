@@ -1,7 +1,7 @@
-// Gives the workers of a first order on new servers the node size that their load needs at the planning horizon. Servers
-// are chosen for every period, so a pool that began one size too small would otherwise decide which server is bought.
+// Gives the Observability pool of a first order on new servers the node size that it needs at the planning horizon. Its
+// nodes spread over the servers, so a pool that began one size too small would decide which server is bought. Other
+// workers pack well at any size, and would only stand idle.
 
-import {isQuorumPool} from "../../inputs/scenario/pool-choices.js";
 import {mapCpuAndMemory} from "../base/resources.js";
 import type {ClusterDemand} from "../design/demand.js";
 import type {NodePool} from "../design/design.js";
@@ -9,7 +9,7 @@ import {buildWorkerPool} from "../nodes/worker-pools.js";
 import {holds} from "../sizes/node-catalog.js";
 import {findPool, planned} from "./resize-pool.js";
 
-/** Rebuilds each automatic worker pool whose counterpart in `atHorizon` has larger nodes. */
+/** Rebuilds an automatic Observability pool whose counterpart in `atHorizon` has larger nodes. */
 export function withHorizonSizes(
   pools: readonly NodePool[],
   atHorizon: readonly NodePool[],
@@ -19,7 +19,7 @@ export function withHorizonSizes(
 
   return pools.map((pool) => {
     const later = findPool(atHorizon, pool.role);
-    if (!later || pool.choice || isQuorumPool(pool.role)) return pool;
+    if (!later || pool.choice || pool.role !== "observability") return pool;
 
     // More memory per vCPU would stand idle until the horizon.
     const [now, size] = [getSize(pool), getSize(later)];

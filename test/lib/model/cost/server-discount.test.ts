@@ -7,8 +7,7 @@ import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {planScenario} from "../../../sizing-properties/fleets.js";
 import {commandOutput} from "../../../support/cli-files.js";
 
-// The lookahead keeps the small workers that fit the smallest server.
-const fleet = {provider: "vsphere", hosts: "new", clusters: 140, machines: 3_100, lookahead: "first-period"} as const;
+const fleet = {provider: "vsphere", hosts: "new", clusters: 140, machines: 3_100} as const;
 
 function buy(input: ScenarioInput) {
   const planned = planScenario({...fleet, ...input});
@@ -32,7 +31,7 @@ describe("a server price without a size", () => {
   });
 
   test("takes 20% off the four servers in the TCO", async () => {
-    const flags = "--provider vsphere --hosts new --lookahead first-period --clusters 140 --machines 3100";
+    const flags = "--provider vsphere --hosts new --sized-for first-order --clusters 140 --machines 3100";
     // 41,174 − 4 × (9,040 − 7,232)
     expect(await commandOutput(`plan ${flags} --format table --prices onprem/server-usd:7232`)).toContain("$33,942");
   });
