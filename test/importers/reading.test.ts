@@ -74,6 +74,71 @@ describe("the account", () => {
   );
 });
 
+describe("a control plane pool with an unknown name", () => {
+  const text = lines("Cluster,Pool,Nodes|a,plan de contrôle,3|a,applicatif,9|b,plan de contrôle,1|b,applicatif,4");
+
+  test.each(["nodePool", "nodeRole"])("counts once if it gets its role in a %s column", (field) => {
+    const edits = setField({}, "Pool", field);
+    expect(read(text, edits).totals.machines).toBe(17 + 2 * 3);
+    expect(read(text, setMeaning(edits, "Pool", "plan de contrôle", "controlPlane")).totals.machines).toBe(17);
+  });
+
+  test.each(["nodePool", "nodeRole"])("counts once if it is retyped in a %s column, and is remembered", (field) => {
+    const edits = setField({}, "Pool", field);
+    const key = findKey(read(text, edits), "a");
+    const account = read(text, setCell(edits, key, "Pool", "plan de contrôle", "control plane"));
+    expect(account.totals.machines).toBe(17 + 3);
+    expect(read(text, {}, remember(account)).totals).toEqual(account.totals);
+  });
+});
+
+test("a site without clusters is a region in the account and the plan, until its row is skipped", () => {
+  const text = lines("Region,Clusters,Nodes per cluster|Leeds,3,5|York,2,5|Hull,0,0");
+  const listRegions = (account: Account) => [
+    account.regions.map(({region}) => region),
+    account.finish().input.regions?.map(({name}) => name)
+  ];
+  const account = read(text);
+  expect(listStates(account).at(-1)).toBe("counted");
+  expect(listRegions(account)).toEqual(Array(2).fill(["Leeds", "York", "Hull"]));
+  const skipped = read(text, setRowCounted({}, findKey(account, "Hull"), false));
+  expect(listRegions(skipped)).toEqual(Array(2).fill(["Leeds", "York"]));
+});
+
+describe("tables with one header", () => {
+  const markdown = (row: string) => `| Cluster | Nodes |\n|---|---|\n| ${row} |\n`;
+
+  test.each([
+    ["Markdown", `# Fleet\n\n## Alpha\n\n${markdown("a | 4")}\n## Beta\n\n${markdown("b | 6")}`],
+    [
+      "a terminal",
+      lines(
+        "# Site: Alpha|$ list|Cluster         Nodes|a               4||# Site: Beta|$ list|Cluster         Nodes|b               6"
+      )
+    ]
+  ])("have their titles as a column in %s", (_, text) => {
+    const {grids, regions} = read(text, setField({}, "Section", "region"));
+    expect(grids[0]?.columns.map(({heading}) => heading)).toEqual(["Cluster", "Nodes", "Section"]);
+    expect(regions).toEqual([
+      {region: "Alpha", clusters: 1, machines: 4},
+      {region: "Beta", clusters: 1, machines: 6}
+    ]);
+  });
+
+  test("have no such column if one lacks a title", () => {
+    const {grids} = read(`## Alpha\n\n${markdown("a | 4")}\n${markdown("b | 6")}\n## Notes\n`);
+    expect(grids[0]?.columns.map(({heading}) => heading)).toEqual(["Cluster", "Nodes"]);
+  });
+
+  test("of nodes are each said to be a cluster", () => {
+    const table =
+      "NAME   STATUS   ROLES           AGE|n1     Ready    control-plane   9d|n2     Ready    <none>          9d";
+    const account = read(lines(`${table}|${table}`));
+    expect(account.totals).toEqual({clusters: 2, machines: 4});
+    expect(account.finish().notes).toContain("counted each row as one node, and each table as one cluster");
+  });
+});
+
 describe("a cell that cannot be read", () => {
   test.each(["50+", "50x", "50*", "ca. 50", ">50", "50-60", "many"])(
     "such as %s leaves its row open, and its column a count",

@@ -71,6 +71,38 @@ describe("the grid", () => {
     expect(problems).toEqual([]);
   });
 
+  test("names every used column, gives a pool its role, and shows headings and reasons whole", async () => {
+    const {page} = await previewText(
+      [
+        "Cluster,NAMESPACE,Pool,Nodes,Lifecycle status",
+        "a,x,plan de contrôle,3,Live",
+        "a,x,applicatif,9,Live",
+        "b,x,applicatif,4,Decommissioned"
+      ].join("\n"),
+      {viewport: laptopViewport}
+    );
+    await waitForTotals(page, "1 cluster and 15 machines");
+    const named = await getPreview(page).locator(".import-columns button").allTextContents();
+    expect(named.join()).toMatch(/^Cluster.*Pool.*Nodes.*Lifecycle status.*NAMESPACE/);
+
+    const wordLines = await getButton(page, "Values of NAMESPACE").evaluate((button) => {
+      const text = document.createRange();
+      text.selectNodeContents(button);
+      return [text.getClientRects().length, button.scrollWidth - button.clientWidth];
+    });
+    expect(wordLines).toEqual([1, 0]);
+
+    await getButton(page, "Choose the control plane rows").click();
+    await getControl(page, "Role of plan de contrôle").selectOption("Control plane");
+    await waitForTotals(page, "1 cluster and 12 machines");
+    await page.keyboard.press("Escape");
+
+    await getPreview(page).locator(".skipped .reason").click();
+    expect(await getControl(page, "Values").textContent()).toContain(
+      'Skipped because the "Lifecycle status" column is "Decommissioned".'
+    );
+  });
+
   test("blocks the import until each open row has a number or is skipped", async () => {
     const {page} = await previewText(unsettled);
     await waitForTotals(page, "Settle 3 open rows to import.");

@@ -101,8 +101,12 @@ test("Kubernetes objects give their machines, provider and region", async () => 
 
 test("a new plan takes the control plane type and a class's provider from a folder", async () => {
   for (const [folder, note, settings] of [
-    ["hosted-fleet", "Set the control plane type: HyperShift.", {provider: "aws", hostedControlPlanes: "hypershift"}],
-    ["class-fleet", "Set the regions: swedencentral.", {provider: "azure", regions: "swedencentral"}]
+    [
+      "hosted-fleet",
+      "Used the list's control plane type: HyperShift.",
+      {provider: "aws", hostedControlPlanes: "hypershift"}
+    ],
+    ["class-fleet", "Used the list's regions: swedencentral.", {provider: "azure", regions: "swedencentral"}]
   ] as const) {
     const {page, problems} = await visit("", {example: true});
     await page.getByRole("button", {name: "Plan your fleet", exact: true}).click();

@@ -52,9 +52,14 @@ export function describeGrid(view: FleetView, grid: Grid): GridContent {
         const {key, result} = rows[index] ?? {};
         if (key !== undefined) edit((edits) => setRowCounted(edits, key, result?.state === "skipped"));
       },
-      openResult(index) {
-        const {result} = rows[index] ?? {};
-        if (result?.state === "open") answer(result.item);
+      openResult(index, cell) {
+        const row = rows[index] as GridRow;
+        if (row.result.state === "open") answer(row.result.item);
+        if (row.result.state !== "skipped") return;
+
+        // The menu has the whole reason, and the value that skips the row if there is one.
+        const cause = grid.columns.find(({values}, position) => values[row.cells[position] ?? ""] === "skip");
+        openValues(grid, (cause ?? grid.columns[0])?.heading ?? "", cell, grid.rows.indexOf(row));
       },
       openCell: (index, column, cell) =>
         openValues(grid, grid.columns[column]?.heading ?? "", cell, grid.rows.indexOf(rows[index] as GridRow))
@@ -96,6 +101,10 @@ export const nameFieldMenu = (heading: string): string => `Import ${heading} as`
 
 export const isCountField = (field: string): boolean => field !== IGNORE_COLUMN && !fields[field]?.type;
 
+/** Finds the column whose values say which nodes or pools are the control plane. */
+export const findRoleColumn = ({columns}: Grid): GridColumn | undefined =>
+  ["nodeRole", "node", "nodePool"].flatMap((id) => columns.filter(({field}) => field === id))[0];
+
 export const getFieldLabel = (field: string): string => fields[field]?.label ?? UNUSED_LABEL;
 
 function renderHeading({openValues}: FleetView, grid: Grid, {heading}: GridColumn): HTMLElement {
@@ -122,12 +131,13 @@ function formatCell(account: Account, {columns}: Grid, row: GridRow, position: n
 
 function renderResult(result: RowResult, rowKind: Account["rowKind"]): ElementChild {
   if (result.state === "header") return "Header";
-  if (result.state === "skipped") return upperFirst(result.reason);
+  if (result.state === "skipped") return el("span", "reason", upperFirst(result.reason));
   if (result.state === "open")
     return isQuestion(result.item) ? el("span", "soft", "Not counted yet") : `Open: ${result.item.reason}`;
 
   const {clusters, machines, region} = result;
   const size = formatCount(machines, "machines");
-  const added = clusters ? `${formatCount(clusters, "clusters")}, ${size}` : `+${size}`;
+  const isPart = !clusters && (rowKind === "pool" || rowKind === "node");
+  const added = isPart ? `+${size}` : `${formatCount(clusters, "clusters")}, ${size}`;
   return [rowKind === "cluster" && clusters === 1 ? size : added, region && el("span", "soft", ` in ${region}`)];
 }

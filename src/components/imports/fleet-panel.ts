@@ -1,21 +1,21 @@
 // Renders the result of a cluster list: what is open, the totals by region, and what the user should check.
 
 import {groups, rollup, sum} from "d3-array";
-import type {Account, Totals} from "../../importers/fleet/account.js";
+import type {Account, Grid, Totals} from "../../importers/fleet/account.js";
 import type {ImportedFleet} from "../../importers/fleet/imported-fleet.js";
 import {editColumns, mergeReadings} from "../../importers/fleet/reading.js";
 import {IGNORE_COLUMN} from "../../importers/table/fields.js";
 import {formatMonthAndYear} from "../../lib/common/text/dates.js";
 import {formatCount, formatNumber} from "../../lib/common/text/format.js";
 import {createButton, type ElementChild, el} from "../dom.js";
-import {getFieldLabel, isCountField} from "./fleet-grid.js";
+import {findRoleColumn, getFieldLabel} from "./fleet-grid.js";
 
 import type {FinishedFleet, FleetView} from "./fleet-view.js";
 import {createNamedButton, createSelect, renderNotes, toSentence} from "./frame.js";
 import {renderOpenItems} from "./open-items.js";
 
 const MAX_REGIONS = 100;
-const MAX_NAMED_COLUMNS = 12;
+const MAX_UNUSED_COLUMNS = 12;
 /** A column with more different values names things, and does not sort them into kinds. */
 const MAX_KINDS = 8;
 const MAX_VALUE_LENGTH = 60;
@@ -44,6 +44,7 @@ export function renderPanel(
     account.totals.clusters > 0 ? renderTotals(account) : el("p", "import-total", "Nothing is counted yet"),
     problem && el("p", "finding", toSentence(problem)),
     renderOpenItems(view),
+    renderAssumedControlPlanes(view),
     renderLost(account),
     warnings.length > 0 &&
       el(
@@ -63,10 +64,11 @@ export function renderPanel(
   ];
 }
 
+const countControlPlane = ({rows}: Grid): number =>
+  sum(rows, ({result}) => (result.state === "counted" ? result.controlPlane : 0));
+
 function renderTotals({totals, grids, rowKind, open}: Account): HTMLElement {
-  const controlPlane = sum(grids, ({rows}) =>
-    sum(rows, ({result}) => (result.state === "counted" ? result.controlPlane : 0))
-  );
+  const controlPlane = sum(grids, countControlPlane);
   const roles = `${formatNumber(Math.round(controlPlane))} control plane, ${formatCount(Math.round(totals.machines - controlPlane), "workers")}.`;
   return el(
     "p",
@@ -74,6 +76,30 @@ function renderTotals({totals, grids, rowKind, open}: Account): HTMLElement {
     formatTotals(totals),
     el("small", "", roles),
     el("small", "", open.length ? "The open rows are not included." : rowKinds[rowKind])
+  );
+}
+
+/** Says that the control plane of a list of pools or nodes is assumed, because its own rows may be among the workers. */
+function renderAssumedControlPlanes({account, sheet, openValues}: FleetView): ElementChild {
+  const grid = account.grids.find(({name}) => name === sheet);
+  const column = grid && findRoleColumn(grid);
+  if (!grid || !column || !countControlPlane(grid)) return undefined;
+  const isStated = grid.columns.some(
+    ({field, values}) => field.startsWith("controlPlane") || Object.values(values).includes("controlPlane")
+  );
+  if (isStated) return undefined;
+
+  const button = createButton(
+    "Choose the control plane rows",
+    () => openValues(grid, column.heading, button),
+    "text-link"
+  );
+  const assumed = formatCount(Math.round(countControlPlane(grid)), "control plane machines");
+  return el(
+    "div",
+    "finding advice",
+    el("p", "", `No row is read as a control plane, so the total assumes ${assumed}.`),
+    button
   );
 }
 
@@ -99,10 +125,15 @@ const renderLost = ({lost}: Account): ElementChild =>
     lost.map((sentence) => el("p", "", toSentence(sentence)))
   );
 
-function renderRegions({regions, totals}: Account): ElementChild {
+function renderRegions({regions, totals, grids}: Account): ElementChild {
   if (!totals.clusters) return undefined;
-  if (!regions.some(({region}) => region))
-    return el("p", "aside", "No column is read as the region. If one names the sites, choose Region above it.");
+  if (!regions.some(({region}) => region)) {
+    const column = grids.flatMap(({columns}) => columns).find(({field}) => field === "region");
+    const cause = column
+      ? `"${column.heading}" is read as the region, but is empty`
+      : "No column is read as the region";
+    return el("p", "aside", `${cause}. If a column names the sites, choose Region above it.`);
+  }
 
   const others = regions.slice(MAX_REGIONS);
   const rest = {
@@ -130,24 +161,22 @@ function renderRegions({regions, totals}: Account): ElementChild {
   );
 }
 
-/** Names the columns that give the totals and those that are not used, because the grid shows only the first. */
+/** Names the columns of each field and those that are not used, because the grid shows only the first. */
 function renderColumns({account, sheet, revealColumn}: FleetView): ElementChild {
   const {columns = []} = account.grids.find(({name}) => name === sheet) ?? {};
-  const telling = columns.filter(({field}) => field === "region" || isCountField(field));
+  const used = columns.filter(({field}) => field !== IGNORE_COLUMN);
   const unused = columns.filter(({field}) => field === IGNORE_COLUMN);
 
-  const lines = groups([...telling, ...unused], ({field}) => field).map(([field, same]) =>
+  const lines = groups([...used, ...unused.slice(0, MAX_UNUSED_COLUMNS)], ({field}) => field).map(([field, same]) =>
     el(
       "div",
       "",
       `${getFieldLabel(field)}: `,
-      same
-        .slice(0, MAX_NAMED_COLUMNS)
-        .map(({heading}, index) => [
-          index > 0 && ", ",
-          createNamedButton(heading, "go to its column", () => revealColumn(heading), "text-link")
-        ]),
-      same.length > MAX_NAMED_COLUMNS && ` and ${same.length - MAX_NAMED_COLUMNS} more`
+      same.map(({heading}, index) => [
+        index > 0 && ", ",
+        createNamedButton(heading, "go to its column", () => revealColumn(heading), "text-link")
+      ]),
+      field === IGNORE_COLUMN && unused.length > same.length && ` and ${unused.length - same.length} more`
     )
   );
   return lines.length > 0 && [el("h3", "", "Are the right columns used?"), el("div", "aside import-columns", lines)];

@@ -6,7 +6,7 @@ import type {DecodedSheet} from "../../lib/common/text/files.js";
 import {formatNumber} from "../../lib/common/text/format.js";
 import {createButton, createSegmentedControl, type ElementChild, el} from "../dom.js";
 import {isDataRow} from "./fleet-grid.js";
-import {type FleetView, listReadSheets, type RowFilter} from "./fleet-view.js";
+import type {FleetView, RowFilter} from "./fleet-view.js";
 import {createCheckbox, renderSetting} from "./frame.js";
 
 /** The header menu lists this many rows. The menu of a cell can choose any row. */
@@ -25,7 +25,7 @@ export function countRows({grids}: Account): RowCounts {
 
 /** Renders a tab for each sheet. Its checkbox reads the sheet, and its name shows it. */
 export function renderSheetTabs({account, sheet, edit, show}: FleetView, sheets: readonly DecodedSheet[]): HTMLElement {
-  const used = listReadSheets(account);
+  const used = account.reading.sheets;
   const choose = (names: readonly string[]) => edit((edits) => setSheets(edits, names));
 
   const tabs = sheets.map(({name, text, isHidden}) => {

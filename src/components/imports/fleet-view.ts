@@ -33,6 +33,3 @@ export interface FleetView {
   /** Opens the values of a column beside an element. `row` is the index in the grid of a cell's row. */
   readonly openValues: (grid: Grid, heading: string, anchor: Element, row?: number) => void;
 }
-
-export const listReadSheets = ({reading, grids}: Account): readonly string[] =>
-  reading.sheets ?? grids.map(({name}) => name);

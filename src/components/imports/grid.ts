@@ -31,7 +31,7 @@ export interface GridContent {
   /** Without these, the grid has neither checkboxes nor results. */
   readonly actions?: {
     readonly toggleRow: (index: number) => void;
-    readonly openResult: (index: number) => void;
+    readonly openResult: (index: number, cell: HTMLElement) => void;
     readonly openCell: (index: number, column: number, cell: HTMLElement) => void;
   };
 }
@@ -113,7 +113,7 @@ export function createGrid(): Grid {
     const cell = findActiveCell();
     if (cell && content.columns[active.column]) content.actions?.openCell(active.row, active.column, cell);
     else if (active.column < 0) content.actions?.toggleRow(active.row);
-    else content.actions?.openResult(active.row);
+    else if (cell) content.actions?.openResult(active.row, cell);
   }
 
   table.addEventListener("keydown", (event) => {

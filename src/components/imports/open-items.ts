@@ -13,7 +13,7 @@ import {
 import {IGNORE_COLUMN} from "../../importers/table/fields.js";
 import {formatCount, formatNumber} from "../../lib/common/text/format.js";
 import {createButton, type ElementChild, el} from "../dom.js";
-import {type FleetView, listReadSheets} from "./fleet-view.js";
+import type {FleetView} from "./fleet-view.js";
 import {createNamedButton, createNumberBox, toSentence} from "./frame.js";
 
 /** The next items of a column appear as these are settled, so that one column does not hide the others. */
@@ -50,7 +50,7 @@ const renderSheetsItem = ({account, edit}: FleetView, {reason}: OpenItem): Eleme
   el(
     "div",
     "import-answer",
-    createButton("Use the checked sheets", () => edit((edits) => setSheets(edits, listReadSheets(account))))
+    createButton("Use the checked sheets", () => edit((edits) => setSheets(edits, account.reading.sheets)))
   )
 ];
 

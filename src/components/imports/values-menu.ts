@@ -13,7 +13,7 @@ import {IGNORE_COLUMN} from "../../importers/table/fields.js";
 import {formatCount, formatNumber} from "../../lib/common/text/format.js";
 import {createCloseButton} from "../dialog.js";
 import {createButton, type ElementChild, el} from "../dom.js";
-import {findCorrection, isCountField, isDataRow} from "./fleet-grid.js";
+import {findCorrection, findRoleColumn, isCountField, isDataRow} from "./fleet-grid.js";
 import type {FleetView} from "./fleet-view.js";
 import {createCheckbox, createNamedButton, createNumberBox, createSelect} from "./frame.js";
 
@@ -99,7 +99,7 @@ export function createValuesMenu(dialog: HTMLElement): ValuesMenu {
 
     const {scrollTop} = list;
     const lines = matches.slice(0, MAX_LISTED).map((value) =>
-      renderValue(column, value, {
+      renderValue(column, value, column === findRoleColumn(grid), {
         set: (meaning) => view.edit((edits) => setMeaning(edits, column.heading, value.text, meaning)),
         count: () => choose([value], []),
         keepOnly: () =>
@@ -185,6 +185,7 @@ function chooseValues(
 function renderValue(
   column: GridColumn,
   {text, rows, isOpen}: Value,
+  hasRoles: boolean,
   {set, count, keepOnly}: {set: (meaning: Meaning) => void; count: () => void; keepOnly: () => void}
 ): HTMLElement {
   const {field} = column;
@@ -207,9 +208,9 @@ function renderValue(
     isOpen ? "open" : "",
     el("label", "", box, el("span", text ? "" : "soft", name.slice(0, 120))),
     isCountField(field) && !/^\d+$/.test(text) && createNumberBox(`Read ${name} as`, number, set),
-    field === "nodeRole" &&
+    hasRoles &&
       isCounted &&
-      createSelect(`Role of ${name}`, roles, String(meaning), (id) => set(id as Meaning)),
+      createSelect(`Role of ${name}`, roles, String(meaning ?? "count"), (id) => set(id as Meaning)),
     el("small", "", formatCount(rows, "rows")),
     createNamedButton("Only", name, keepOnly, "text-link")
   );
@@ -237,7 +238,7 @@ function renderCellEditor(
   };
   return [
     key !== undefined && field !== IGNORE_COLUMN && el("label", "", el("span", "soft", `Only row ${number}`), box),
-    key !== undefined && result.state === "skipped" && el("small", "", `Skipped because ${result.reason}.`),
+    result.state === "skipped" && el("small", "", `Skipped because ${result.reason}.`),
     headerRow !== undefined &&
       headerRow !== number &&
       !account.reading.isTransposed &&

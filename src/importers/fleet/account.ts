@@ -38,7 +38,7 @@ export interface Grid {
 
 export interface Account {
   /** The complete reading: the edits, on top of what the plan remembers, on top of the proposal. */
-  readonly reading: Reading;
+  readonly reading: Reading & {readonly sheets: readonly string[]};
   readonly format: string;
   readonly rowKind: RowKind;
   /** The sheets that are read. */
@@ -46,7 +46,7 @@ export interface Account {
   readonly open: readonly OpenItem[];
   /** Why the list cannot be counted at all, such as that no column has a count. */
   readonly problem: string | undefined;
-  /** The counted rows by region, which is "" for rows without one. */
+  /** The counted rows by region, which is "" for rows without one. A region can have no clusters. */
   readonly regions: readonly (Totals & {readonly region: string})[];
   readonly totals: Totals;
   /** What did not carry over from the plan's reading. */

@@ -30,8 +30,8 @@ export interface Ledger {
   /** The result of each row of the table. */
   readonly results: readonly RowResult[];
   readonly clusters: readonly ImportedClusterProfile[];
-  /** The rows that name a site, but count no clusters. */
-  readonly emptySites: readonly FleetRow[];
+  /** The rows that name a site, but count no clusters. The plan gets their regions too. */
+  readonly emptySites: readonly ImportedClusterProfile[];
   /** Whether some clusters got `DEFAULT_MACHINES`, because the list has no sizes. */
   readonly lacksSizes: boolean;
   readonly notes: readonly string[];
@@ -131,15 +131,24 @@ export function applyReading(
   const complete = listed.map((row) => (isUnsized(row) ? withValues(row, {machines: DEFAULT_MACHINES}) : row));
   const clusters = convertRowsToClusterProfiles({...table, rows: complete, has}, scenario, attempt);
 
+  const emptySites = sized.filter((row) => isEmptySite(row) && row.cell("region"));
+  for (const {index, name, cell} of emptySites)
+    results[index] = {state: "counted", name, region: cell("region"), clusters: 0, machines: 0, controlPlane: 0};
   for (const cluster of clusters) recordCluster(cluster, results);
   return {
     results,
     clusters: clusters.filter(({row}) => results[row.index]?.state !== "open"),
-    emptySites: sized.filter(isEmptySite),
+    emptySites: emptySites.map(toEmptySite),
     lacksSizes: listed.some(isUnsized),
     notes: named.notes
   };
 }
+
+const toEmptySite = (row: FleetRow): ImportedClusterProfile => ({
+  profile: {name: row.name, clusters: 0, controlPlaneMachines: 0, workers: 0, machineDeployments: 0},
+  row,
+  assumption: undefined
+});
 
 /** Returns the cells of each row with the user's corrections, and with the cells above in those that continue them. */
 function writeCells(

@@ -176,10 +176,7 @@ export function convertParts(
     if (profiles.length)
       notes.push(formatInventoryImportMessage(tables, `clusters/${id}`, {names: listQuotedRowNames(profiles)}));
 
-  const emptySites = parts
-    .flatMap((part) => part.emptySites)
-    .filter(({cell}) => cell("region"))
-    .map(toEmptySite);
+  const emptySites = parts.flatMap((part) => part.emptySites);
   const positions = new Map(parts.flatMap(({list}) => list.source.rows).map(({place}, position) => [place, position]));
   const inListOrder = sort([...nonEmpty, ...emptySites], ({row}) => positions.get(row.place));
   const sites = placeClusters(inListOrder, tables, options);
@@ -252,12 +249,6 @@ export function convertParts(
     ...(Object.keys(others).length > 0 && {settings: others})
   };
 }
-
-const toEmptySite = (row: FleetRow): ImportedClusterProfile => ({
-  profile: {name: row.name, clusters: 0, controlPlaneMachines: 0, workers: 0, machineDeployments: 0},
-  row,
-  assumption: undefined
-});
 
 /** Returns the locations of the imported regions. Those that the plan has already stay. */
 function addLocations(

@@ -10,7 +10,7 @@ import {type Column, estimateNumber, namesControlPlane, PLACEHOLDER} from "./col
 import {CONTROL_PLANE_FIELDS, findPartCount, findRegionHeadings, listOwnSizes, SIZE_FIELDS} from "./count-columns.js";
 import {readHeading} from "./headings.js";
 import type {MappedList} from "./map-list.js";
-import type {ColumnReading, Meaning} from "./reading.js";
+import type {ColumnReading, Meaning, Reading} from "./reading.js";
 import {crossesBorder, isMerged} from "./sheet-layout.js";
 import {
   findRowFilter,
@@ -66,6 +66,17 @@ export function proposeColumns(
     };
   };
   return Object.fromEntries(set.all.map((column) => [column.heading, propose(column)]));
+}
+
+/** Marks the control plane among the texts that the user typed into cells, as if the list had them. */
+export function proposeCorrections(list: MappedList, {rows = {}}: Reading): Reading {
+  const corrections = Object.values(rows).flatMap(({cells = {}}) => Object.entries(cells));
+  const columns = list.set.list("node", "nodePool", "nodeRole").map((column) => {
+    const texts = corrections.flatMap(([heading, [, text]]) => (heading === column.heading ? text : []));
+    const roles = proposeRoles(column, list, texts);
+    return [column.heading, {values: mapValues(texts, (text) => roles[text] === "controlPlane" && "controlPlane")}];
+  });
+  return {columns: Object.fromEntries(columns)};
 }
 
 function listMergedColumns({set, source, kind}: MappedList): Column[] {
@@ -130,12 +141,12 @@ function proposeWords(column: Column, {set}: MappedList, rule: string | undefine
 }
 
 /** Marks the control plane among the roles of a list of nodes or pools, or else among their names. */
-function proposeRoles(column: Column, {set, kind}: MappedList): Values {
+function proposeRoles(column: Column, {set, kind}: MappedList, texts = listValues(column)): Values {
   if (column === set.find(kind === "node" ? "node" : "nodePool"))
-    return mapValues(listValues(column), (text) => namesControlPlane(text) && "controlPlane");
+    return mapValues(texts, (text) => namesControlPlane(text) && "controlPlane");
   if (column !== set.find("nodeRole")) return {};
 
-  return mapValues(listValues(column).filter(Boolean), (text) => {
+  return mapValues(texts.filter(Boolean), (text) => {
     // k3s calls its control plane nodes servers.
     if (namesControlPlane(text) || /^servers?$/i.test(text)) return "controlPlane";
     // A list of VMs can have others, such as a load balancer.

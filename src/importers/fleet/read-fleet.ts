@@ -15,7 +15,7 @@ import {carryOver, openNewValues, toRemembered} from "./carry-over.js";
 import {convertParts} from "./clusters.js";
 import {createManagedMarker} from "./managed.js";
 import {describeUncountable, type MappedList, parseFleetTable, type SheetSource} from "./map-list.js";
-import {proposeColumns} from "./propose.js";
+import {proposeColumns, proposeCorrections} from "./propose.js";
 import {proposeRows} from "./propose-rows.js";
 import {mergeReadings, type Reading} from "./reading.js";
 import {mergeSpellings, toRegionName} from "./region-spellings.js";
@@ -84,7 +84,9 @@ export function openFleetList(
 
     const parts = file.lists.map(prepare).map((list): FleetPart => {
       const proposed = propose(list, pick(chosen, "rule"));
-      const reading = mergeReadings(openNewValues(proposed, list, recalled, edits), chosen);
+      const reading = [openNewValues(proposed, list, recalled, edits), proposeCorrections(list, chosen), chosen].reduce(
+        mergeReadings
+      );
       const ledger = blocker ? block(list, reading, blocker) : applyReading(list, reading, scenario, tables);
       return {...ledger, list, reading};
     });
@@ -196,9 +198,10 @@ function sumByRegion(
   parts: readonly FleetPart[],
   {scenario, geography}: InventoryImportOptions
 ): Pick<Account, "regions" | "totals"> {
-  const all = parts.flatMap(({clusters}) =>
-    clusters.filter(({profile}) => profile.controlPlaneMachines + profile.workers)
-  );
+  const all = parts.flatMap(({clusters, emptySites}) => [
+    ...clusters.filter(({profile}) => profile.controlPlaneMachines + profile.workers),
+    ...emptySites
+  ]);
   const toName = memoize(toRegionName);
   const names = all.map(({row}) => toName(row.cell("region")));
   const spellings = mergeSpellings(names, scenario?.regions?.map(({name}) => name) ?? [], geography);

@@ -1,6 +1,6 @@
 // Undoes the layout of a spreadsheet that was made for people: formatting, footnotes, sections and merged cells.
 
-import {max, range, transpose} from "d3-array";
+import {groups, max, range, sort, transpose} from "d3-array";
 import {isNumericCell} from "../table/cell-numbers.js";
 import type {RawImportedTable, RawImportedTableRow as Row} from "../table/raw-table.js";
 import {isTotalLabel} from "../table/total-labels.js";
@@ -43,8 +43,9 @@ export function flattenSheet(
   }
 
   const remarks = source.separator && !isTransposed ? findRemarks(plain, source.headings.length) : [];
-  const table = setAside({...headed, rows: plain}, remarks, "it is a remark");
-  return splitRoles(liftSections((isTransposed ?? runsAcross(table)) ? turnUpright(table) : table));
+  // The text between Markdown tables is in the margin, to the left of their first bar.
+  const table = dropMargin(setAside({...headed, rows: plain}, remarks, "it is a remark"));
+  return splitRoles(liftTableTitles(liftSections((isTransposed ?? runsAcross(table)) ? turnUpright(table) : table)));
 }
 
 function setAside(table: RawImportedTable, rows: readonly Row[], reason: string | undefined): RawImportedTable {
@@ -235,6 +236,42 @@ function liftSections(table: RawImportedTable): RawImportedTable {
     ...setAside(table, titles, "it heads a section"),
     headings: isOwnColumn ? headings : [...headings, SECTION_HEADING],
     rows: records
+  };
+}
+
+/** Turns the titles of several tables with one header, such as "## Leeds" or "# Site: Leeds", into a column. */
+function liftTableTitles(table: RawImportedTable): RawImportedTable {
+  const {headings, rows, asides = []} = table;
+  if (!rows.at(-1)?.section || headings.includes(SECTION_HEADING)) return table;
+
+  const sections = groups(rows, ({section}) => section).map(([, own]) => own);
+  const comments = sort(
+    asides.filter(({cells, reason}) => reason && cells[0]?.startsWith("#")),
+    ({number}) => -number
+  );
+  const titles = sections.map(([first]) => {
+    const end = comments.findLastIndex(({number}) => number > getNumber(first)) + 1;
+    return comments.splice(end)[0];
+  });
+  const texts = titles.map((title) => title?.cells.join(" ").replace(/^#+/, "").trim() ?? "");
+  const isTooWide = rows.some(({cells}) => cells.slice(headings.length).some(Boolean));
+  // In a list of nodes, a title can name the cluster, so equal titles would merge clusters.
+  const isDistinct = new Set(texts.filter(Boolean)).size === sections.length;
+  if (sections.length < 2 || !isDistinct || isTooWide) return table;
+
+  const [label = ""] = /^[^:]+: /.exec(texts[0] ?? "") ?? [];
+  const start = texts.every((text) => text.startsWith(label)) ? label.length : 0;
+  const used = new Set(titles);
+  return {
+    ...table,
+    headings: [...headings, SECTION_HEADING],
+    asides: asides.map((aside) => (used.has(aside) ? {...aside, reason: "it heads a section"} : aside)),
+    rows: sections.flatMap((own, position) =>
+      own.map((row) => ({
+        ...row,
+        cells: [...headings.map((_, index) => row.cells[index] ?? ""), texts[position]?.slice(start) ?? ""]
+      }))
+    )
   };
 }
 
