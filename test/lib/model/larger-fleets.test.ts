@@ -33,6 +33,14 @@ describe("building a management cluster early", () => {
     expect(listCounts({...fleet, minManagementClusters: 2})[0]).toBe(2);
   });
 
+  test("waits on listed hosts, which would not hold it", () => {
+    const ownHosts = {hosts: 6, cores: 32, memoryGiB: 512, usedPercent: 50};
+    const growing: ScenarioInput = {clusters: 840, machines: 13_000, growthPercent: 30, provider: "vsphere"};
+    expect(listCounts(growing)[0]).toBe(2);
+    expect(listCounts({...growing, ownHosts})[0]).toBe(1);
+    expect(forecast({...growing, ownHosts}).money?.atStart).toBe(0);
+  });
+
   test("waits if the nodes stay the same", () => {
     // The policy allows 100 clusters each. The fleet has 96 after one year and 115 after two. NKP keeps its worker size.
     const small: ScenarioInput = {clusters: 80, machines: 800, policyCap: 100, headroomPercent: 0};

@@ -7,6 +7,7 @@ import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {isQuorumPool} from "../../inputs/scenario/pool-choices.js";
+import {hasExistingHostInventory} from "../../inputs/scenario/scenario.js";
 import type {ClusterDemand} from "../design/demand.js";
 import {isSmaller, matchClusters, type NodePool} from "../design/design.js";
 import {scaleScenarioToClusterCount} from "../placement/fleet-scaling.js";
@@ -33,6 +34,9 @@ const MIN_EXCESS = 1 / 3;
 export function findEarlyFleet(scenario: Scenario, catalog: Catalog): Scenario | undefined {
   if (scenario.lookahead !== "horizon" || scenario.scaleOutAt !== "none" || !hasAutomaticCount(scenario))
     return undefined;
+
+  // The user's hosts have limited room, so building early would buy a host that the fleet does not need yet.
+  if (hasExistingHostInventory(scenario)) return undefined;
 
   const growth = resolveGrowth(scenario, catalog);
   const months = Math.min(growth.settings.horizon, getModelParameterRow(catalog, "early-cluster-months").value);
