@@ -53,8 +53,10 @@ describe("the Mutual plan", () => {
       {name: "Centralized", isCurrent: true, isRecommended: true, isLowestCost: true, roundTrip: {ms: 97}},
       {name: "2 hubs with failover", hubs: ["Frankfurt", "Ashburn"], roundTrip: {ms: 19}},
       {name: "Regional", roundTrip: undefined},
-      {name: "Regional with failover", roundTrip: undefined}
+      {name: "Regional with shared failover", roundTrip: undefined}
     ]);
+    const regional = {...mutual, layout: "regional", survive: "region"} as const;
+    expect(list.rows[3]?.offer.design.tco).toBeLessThan(Number(getTco(regional)));
   });
 
   test("gets the failover that setting the requirement gives", () => {
@@ -107,9 +109,10 @@ describe("the recommendation", () => {
 
   test("says what the cheapest row would save", () => {
     const {rows} = compare(outgrown);
-    const saving = Math.round(Number(getTco(outgrown))) - Math.round(Number(getTco({...outgrown, layout: "multi"})));
+    const twoHubs = {...outgrown, layout: "regional", managementRegions: 2} as const;
+    const saving = Math.round(Number(getTco(outgrown))) - Math.round(Number(getTco(twoHubs)));
     expect(getCurrentOption(rows).reason).toBe(
-      `It manages every region locally, whereas Centralized would save ${formatUsd(saving)}.`
+      `It manages every region locally, whereas 2 hubs would save ${formatUsd(saving)}.`
     );
   });
 
