@@ -57,6 +57,12 @@ export interface MetricsSite extends ManagementClusterLocation {
 /** The share of a dedicated node's memory that one pod can use. The rest is for the system. */
 export const USABLE_NODE_MEMORY = 0.9;
 
+/** No generated volume claim is smaller. */
+export const MIN_CLAIM_GB = 10;
+
+/** Returns the size of the volume claim that holds this much data. */
+export const sizeClaimGB = (diskGB: number): number => Math.max(MIN_CLAIM_GB, Math.ceil(diskGB));
+
 /** Lists the management clusters that the folder sets up. */
 export const listMetricsSites = ({plan, catalog}: Inputs): MetricsSite[] =>
   describeSites(plan, catalog).filter(({region}) => coversRegion(region, plan));
@@ -98,7 +104,7 @@ function describePrometheusPair(
   const neededGB = toNumberFromOneSample(toLowLikelyHigh(sizePrometheusVolumeGB(demand, context)).likely);
   const prometheusDiskGB = Math.max(neededGB, getChosenVolumeGB(pool, context));
   const replicas = toNumberFromOneSample(context.rule("prometheus-replicas"));
-  return {receive: undefined, prometheusDiskGB, claimedGB: replicas * prometheusDiskGB};
+  return {receive: undefined, prometheusDiskGB, claimedGB: replicas * sizeClaimGB(prometheusDiskGB)};
 }
 
 /** The ingesters get whatever Prometheus leaves of a chosen disk. */
@@ -118,7 +124,7 @@ function describeReceive(
       largestRuleSeries: toNumberFromOneSample(estimateLargestRuleSeries(demand, context).high)
     }),
     prometheusDiskGB: prometheus.diskGB,
-    claimedGB: prometheusGB + ingester.replicas * diskGB
+    claimedGB: prometheus.replicas * sizeClaimGB(prometheus.diskGB) + ingester.replicas * sizeClaimGB(diskGB)
   };
 }
 

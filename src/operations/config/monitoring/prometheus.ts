@@ -18,7 +18,7 @@ import {type CapiControllerDeployment, listCapiControllerDeployments} from "../p
 import {renderManifestFile, renderSettingsWithoutDefaults} from "../template-renderer.js";
 import {formatEtcdTargetsVariableName} from "../user-values/address-names.js";
 import type {MetricsSite} from "./ingestion.js";
-import {listMetricsSites, USABLE_NODE_MEMORY} from "./ingestion.js";
+import {listMetricsSites, sizeClaimGB, USABLE_NODE_MEMORY} from "./ingestion.js";
 import {getPrometheusRuleOwner, locateAlertmanager, runsBesidePlatformPrometheus} from "./rule-routing.js";
 
 /** The Prometheus Operator's default scrape timeout. */
@@ -173,7 +173,7 @@ function buildPrometheusParams(site: MetricsSite, context: ConfigAndAlertGenerat
     cpu: `${millicores(cores)}m`,
     ...formatMemoryRequestAndLimit({likely: memoryGB.likely, high: sizePrometheusLimitGB(site)}, 512),
     diskShare: getModelParameterRow(catalog, "prometheus-disk-share").value,
-    storage: `${Math.max(10, Math.ceil(site.prometheusDiskGB))}G`,
+    storage: `${sizeClaimGB(site.prometheusDiskGB)}G`,
     thanos: usesThanos(plan),
     isExposed: usesThanos(plan) && !site.receive
   };

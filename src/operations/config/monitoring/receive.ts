@@ -9,7 +9,7 @@ import {buildPoolPlacement} from "../node-pools.js";
 import {renderManifestFile, renderManifestText} from "../template-renderer.js";
 import {listIngesterGroups} from "./ingester-groups.js";
 import type {MetricsSite, PodSize} from "./ingestion.js";
-import {listMetricsSites, USABLE_NODE_MEMORY} from "./ingestion.js";
+import {listMetricsSites, MIN_CLAIM_GB, USABLE_NODE_MEMORY} from "./ingestion.js";
 import {getPrometheusRuleOwner, locateAlertmanager} from "./rule-routing.js";
 import type {ThanosWorkload} from "./thanos-workload.js";
 import {
@@ -97,7 +97,7 @@ function describeWorkloads(site: MetricsSite, pods: Pods, context: ConfigGenerat
       about: "Stores recent samples, and uploads them to object storage.",
       ...place(pods.ingester),
       groups,
-      diskGB: Math.max(10, pods.ingester.diskGB),
+      diskGB: Math.max(MIN_CLAIM_GB, pods.ingester.diskGB),
       flags: renderThanosFlags("receive", context, {...params, isIngester: true, isRouter: false}),
       mounts: [OBJECT_STORE_MOUNT]
     },
