@@ -100,6 +100,8 @@ test.each(["telco", "startup"] as const)("every input of the %s has an effect", 
     const store = new ScenarioStore(catalog, reference);
     // Only a fleet that outgrows one management cluster has a count to look ahead for.
     if (key === "lookahead") store.set({to: 40_000});
+    // Only a region that is managed from another has a round trip.
+    if (key === "maxRttMs") store.set({overrides: {"limit/nkp-clusters": 3_000}});
     const plan = store.value === reference ? unchanged : openPlan(store.value, today);
     if (explainWhySettingIsNotOffered(key, plan)) return true;
 
