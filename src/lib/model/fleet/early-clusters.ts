@@ -27,6 +27,9 @@ const SIZE_STEP = 1.02;
 /** Nothing is built early for a fleet that is over this many times the first period's, because it would stand empty. */
 const MAX_GROWTH = 2;
 
+/** Totals within this factor differ only by how nodes were rounded, which does not pay for a management cluster. */
+const ROUNDING_FACTOR = 1.02;
+
 /** At this share of another management cluster, larger nodes cost as much in three years as that cluster does in one. */
 const MIN_EXCESS = 1 / 3;
 
@@ -79,7 +82,7 @@ export function countEarlyClusters(scenario: Scenario, first: Scenario, last: Sc
  */
 function needsMoreHardware(full: NamedSubfleet, relieved: NamedSubfleet): boolean {
   const listPools = (sized: NamedSubfleet["sized"]) => sized.flatMap(({rows}): readonly NodePool[] => rows());
-  if (!isSmaller(listPools(full.sized), listPools(relieved.sized))) return true;
+  if (!isSmaller(listPools(full.sized), listPools(relieved.sized), ROUNDING_FACTOR)) return true;
 
   const clusters = relieved.sized.map((cluster) => ({...cluster, region: cluster.fleetShare.region}));
   const counterparts = matchClusters(full.parts, {clusters});
