@@ -9,7 +9,7 @@ import type {Scenario} from "../../inputs/scenario/fields.js";
 import {isQuorumPool} from "../../inputs/scenario/pool-choices.js";
 import {hasExistingHostInventory} from "../../inputs/scenario/scenario.js";
 import type {ClusterDemand} from "../design/demand.js";
-import {isSmaller, matchClusters, type NodePool} from "../design/design.js";
+import {matchClusters, type NodePool} from "../design/design.js";
 import {scaleScenarioToClusterCount} from "../placement/fleet-scaling.js";
 import {findPeak, resolveGrowth} from "./calendar.js";
 import type {NamedSubfleet} from "./cluster-count.js";
@@ -81,8 +81,9 @@ export function countEarlyClusters(scenario: Scenario, first: Scenario, last: Sc
  * nodes and further tiers that adding the next one early pays.
  */
 function needsMoreHardware(full: NamedSubfleet, relieved: NamedSubfleet): boolean {
-  const listPools = (sized: NamedSubfleet["sized"]) => sized.flatMap(({rows}): readonly NodePool[] => rows());
-  if (!isSmaller(listPools(full.sized), listPools(relieved.sized), ROUNDING_FACTOR)) return true;
+  const price = (sized: NamedSubfleet["sized"]) =>
+    sum(sized, ({rows, clusterDemand}) => pricePools(rows(), clusterDemand));
+  if (price(full.sized) > ROUNDING_FACTOR * price(relieved.sized)) return true;
 
   const clusters = relieved.sized.map((cluster) => ({...cluster, region: cluster.fleetShare.region}));
   const counterparts = matchClusters(full.parts, {clusters});
@@ -90,7 +91,7 @@ function needsMoreHardware(full: NamedSubfleet, relieved: NamedSubfleet): boolea
     priceExcess(rows(), counterparts[index]?.rows() ?? rows(), clusterDemand)
   );
   const added = clusters.filter((cluster) => !counterparts.includes(cluster));
-  return excess > MIN_EXCESS * sum(added, ({rows, clusterDemand}) => pricePools(rows(), clusterDemand));
+  return excess > MIN_EXCESS * price(added);
 }
 
 /** Prices the larger control plane and etcd nodes, and the further tiers. Workers only add up to what the load needs. */
