@@ -11,7 +11,7 @@ import {createValidatedTextBox} from "../text-box.js";
 
 export interface FactBox {
   readonly element: HTMLElement;
-  readonly message: HTMLElement;
+  readonly messages: readonly HTMLElement[];
   readonly show: (input: FactInput, currency: Currency) => void;
 }
 
@@ -63,6 +63,5 @@ export function createFactBox(
       input.unit.replace(USD.code, () => symbol)
     );
   }
-  const message = el("div", "", box.message, warning);
-  return {element: el("label", "fact-box screen-only", box.control, unit), message, show};
+  return {element: el("label", "fact-box screen-only", box.control, unit), messages: [box.message, warning], show};
 }

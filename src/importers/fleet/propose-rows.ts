@@ -35,7 +35,10 @@ export function proposeRows(
   for (const row of source.rows)
     if (row.isStruck && !proposed.has(row)) proposed.set(row, {meaning: "open", reason: "it is struck out"});
   return Object.fromEntries(
-    source.rows.flatMap((row, index) => (proposed.has(row) ? [[keys[index], proposed.get(row)]] : []))
+    source.rows.flatMap((row, index) => {
+      const reading = proposed.get(row);
+      return reading ? [[keys[index] ?? "", reading]] : [];
+    })
   );
 }
 

@@ -67,7 +67,7 @@ export function countEarlyClusters(scenario: Scenario, first: Scenario, last: Sc
   const findAddition = (reached: number) =>
     steps[bisector((step: number) => count(solveAt(step))).right(steps, reached)];
 
-  let step = findAddition(early);
+  let step: number | undefined = findAddition(early);
   while (step !== undefined) {
     const [full, relieved] = [solveAt(step - 1), solveAt(step)];
     if (full && relieved && needsMoreHardware(full, relieved)) early = Math.min(most, count(relieved));
