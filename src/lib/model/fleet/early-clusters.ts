@@ -69,7 +69,8 @@ export function countEarlyClusters(scenario: Scenario, first: Scenario, last: Sc
 
   let step: number | undefined = findAddition(early);
   while (step !== undefined) {
-    const [full, relieved] = [solveAt(step - 1), solveAt(step)];
+    const full = solveAt(step - 1);
+    const relieved: NamedSubfleet | undefined = solveAt(step);
     if (full && relieved && needsMoreHardware(full, relieved)) early = Math.min(most, count(relieved));
     step = count(relieved) < most ? findAddition(count(relieved)) : undefined;
   }
