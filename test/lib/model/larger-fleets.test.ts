@@ -33,9 +33,9 @@ describe("building a management cluster early", () => {
     expect(listCounts({...fleet, minManagementClusters: 2})[0]).toBe(2);
   });
 
-  test("waits on listed hosts, which would not hold it", () => {
-    const ownHosts = {hosts: 6, cores: 32, memoryGiB: 512, usedPercent: 50};
-    const growing: ScenarioInput = {clusters: 840, machines: 13_000, growthPercent: 30, provider: "vsphere"};
+  test("waits on listed hosts, whose room is limited", () => {
+    const ownHosts = {hosts: 8, cores: 64, memoryGiB: 1_024, usedPercent: 50};
+    const growing: ScenarioInput = {clusters: 900, machines: 18_000, provider: "metal3", hosts: "existing"};
     expect(listCounts(growing)[0]).toBe(2);
     expect(listCounts({...growing, ownHosts})[0]).toBe(1);
     expect(forecast({...growing, ownHosts}).money?.atStart).toBe(0);

@@ -2,7 +2,7 @@
 
 import {toFlagName} from "./fields.js";
 
-const formerKeys = ["fleetColumns", "fleetCells", "fleetSheets", "fleetEncoding"] as const;
+export const formerImportKeys = ["fleetColumns", "fleetCells", "fleetSheets", "fleetEncoding"] as const;
 
 const splitPairs = (text: string) =>
   Array.from(
@@ -13,9 +13,9 @@ const splitPairs = (text: string) =>
 /** Returns the entries of a link or file with one reading in place of the former settings. */
 export function migrateImportChoices<Value>(entries: readonly [string, Value][]): [string, Value | string][] {
   const findKey = ([name, value]: [string, Value]) =>
-    typeof value === "string" ? formerKeys.find((key) => name === key || name === toFlagName(key)) : undefined;
+    typeof value === "string" ? formerImportKeys.find((key) => name === key || name === toFlagName(key)) : undefined;
   const former = new Map(entries.filter(findKey).map((entry) => [findKey(entry), String(entry[1])]));
-  const [fields = "", rules = "", sheets, encoding] = formerKeys.map((key) => former.get(key) || undefined);
+  const [fields = "", rules = "", sheets, encoding] = formerImportKeys.map((key) => former.get(key) || undefined);
   const others = entries.filter((entry) => !findKey(entry));
   if (!(fields || rules || sheets || encoding) || others.some(([name, value]) => name === "fleetReading" && value))
     return others;
