@@ -238,8 +238,7 @@ describe("Plan your fleet", () => {
     await inAddress(page).toEqual({
       provider: "aws",
       regions: expect.any(String),
-      classes: expect.stringContaining("shop"),
-      fleetReading: expect.stringContaining("Workers")
+      classes: expect.stringContaining("shop")
     });
     expect(problems).toEqual([]);
   });

@@ -18,6 +18,3 @@ controllerManager:
   extraArgs: ((controllerManager))
 scheduler:
   extraArgs: ((scheduler))
-((if podSubnet)):
-  networking:
-    podSubnet: ((podSubnet))

@@ -14,6 +14,3 @@ controllerManager:
   extraArgs: ((controllerManager))
 scheduler:
   extraArgs: ((scheduler))
-((if podSubnet)):
-  networking:
-    podSubnet: ((podSubnet))

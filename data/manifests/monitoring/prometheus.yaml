@@ -63,15 +63,14 @@ spec:
         relabelings:
           - targetLabel: cluster_id
             replacement: management
-  ((if ruleOwner)):
-    ruleSelector:
-      matchLabels:
-        app.kubernetes.io/part-of: ((ruleOwner))
+  ruleSelector:
+    matchLabels:
+      app.kubernetes.io/part-of: headroom
   alerting:
     alertmanagers:
-      - namespace: ((alertmanagerNamespace))
+      - namespace: monitoring
         name: alertmanager-operated
-        port: ((alertmanagerPort))
+        port: web
   podMonitorSelector:
     matchLabels:
       app.kubernetes.io/part-of: headroom

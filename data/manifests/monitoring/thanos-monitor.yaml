@@ -18,7 +18,6 @@ spec:
           - prometheus
           - thanos-compact
           - thanos-ingester
-          - thanos-mixin-query
           - thanos-query
           - thanos-query-frontend
           - thanos-router

@@ -1,13 +1,12 @@
 # Alerts on the metrics that workload clusters send. With Thanos Receive, Prometheus does not have these metrics, so
-# Thanos Ruler evaluates every PrometheusRule with the label app.kubernetes.io/part-of=headroom-workloads. A second ruler
-# evaluates the standard alerts, which metrics.sh installs. It limits each rule to the clusters in the rule's namespace.
+# Thanos Ruler evaluates every PrometheusRule with the label app.kubernetes.io/part-of=headroom-workloads.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: headroom-workloads
   namespace: monitoring
   labels:
-    app.kubernetes.io/part-of: ((owner))
+    app.kubernetes.io/part-of: "headroom((if ruler: -workloads))"
 spec:
   groups:
     - name: workload-metrics
@@ -23,11 +22,11 @@ spec:
             summary: Metrics from {{ $labels.cluster }} are late or missing
             description: The cluster is offline, deleted or throttled. Samples that wait over ((outageHours)) hours are lost.
 ---
-((each rulers)):
+((if ruler)):
   apiVersion: monitoring.coreos.com/v1
   kind: ThanosRuler
   metadata:
-    name: ((name))
+    name: workloads
     namespace: monitoring
   spec:
     replicas: ((replicas))
@@ -36,16 +35,15 @@ spec:
     labels:
       management_cluster: ((id))
     queryEndpoints:
-      - ((querier)).monitoring.svc:10902
+      - thanos-site-query.monitoring.svc:10902
     remoteWrite: # No querier reads the ruler's own disk, so recorded series go to the ingesters.
       - url: http://thanos-router.monitoring.svc:19291/api/v1/receive
     alertmanagersUrl:
-      - dnssrv+http://_((alertmanagerPort))._tcp.alertmanager-operated.((alertmanagerNamespace)).svc.cluster.local
+      - dnssrv+http://_web._tcp.alertmanager-operated.monitoring.svc.cluster.local
     ruleSelector:
       matchLabels:
-        app.kubernetes.io/part-of: headroom-((name))
+        app.kubernetes.io/part-of: headroom-workloads
     ruleNamespaceSelector: {}
-    enforcedNamespaceLabel: ((enforcedLabel))
     tolerations: ((tolerations))
     affinity:
       <<: ((nodeAffinity))

@@ -58,7 +58,4 @@ spec:
             aws:ResourceTag/headroom-role: management
   nodes:
     extraStatements: *deny-management
-  eks:
-    managedMachinePool:
-      disable: false # EKS node groups need this role
 END

@@ -48,11 +48,9 @@ import {generatePlatformPodMemoryLimitScript} from "./controllers/memory-limits.
 import {generateClusterctlMetadataOverride} from "./controllers/metadata-override.js";
 import {listControllersWithPlannedSettings} from "./controllers/settings.js";
 import {generateGitOpsSyncManifest, generateGitOpsTree} from "./gitops.js";
-import {generateMixinValues} from "./monitoring/mixin-rules.js";
 import {usesKeylessObjectStoreAuth} from "./monitoring/object-store.js";
 import {
   generateCommonManagementClusterManifests,
-  generateInstallerPrometheusFiles,
   generateMonitorAlertAndDashboardFiles,
   generateMonitoringKustomization,
   generatePrometheusStackFiles
@@ -65,7 +63,6 @@ import {generateArgoCdHelmValues} from "./platform/argo-cd.js";
 import {generatePlatformChartFiles} from "./platform/charts.js";
 import {generateFluxResourcePatches} from "./platform/flux.js";
 import {generateDataStoreValues} from "./platform/kamaji.js";
-import {generateNkpOverrideFiles} from "./platform/nkp-overrides.js";
 import {isAnyClusterCreatedByClusterApi} from "./providers.js";
 import {generateConfigReadme} from "./readme.js";
 import {collectDeploymentShellVariables, generateDeploymentScripts, type UserSuppliedShellVariable} from "./setup.js";
@@ -99,11 +96,7 @@ const generators: Readonly<Record<OptionalFileGroupName, FileGenerator>> = {
     renderManifestFile("backup/encryption.yaml", context)
   ]),
   priority: (context) => [generateApfManifest(context)],
-  thanos: (context) => [
-    ...generateThanosFiles(context),
-    ...generateRemoteWriteFiles(context),
-    ...generateMixinValues(context)
-  ],
+  thanos: (context) => [...generateThanosFiles(context), ...generateRemoteWriteFiles(context)],
   shards: (context) =>
     isSharded(context) ? generateShardOverlays(listControllersWithPlannedSettings(context), context) : [],
   kustomize: generateControllerInstallFiles,
@@ -150,7 +143,7 @@ const clusterFiles: FileGenerator = (context) => [
 
 /**
  * Generates the files that the plan requires, other than the README and setup scripts. For a platform with its own
- * installer, such as NKP, they omit Cluster API, the control plane and the cluster templates.
+ * installer, such as NKP, these are only the management cluster manifests, any added components and the backup files.
  */
 function generateRequiredFiles(context: ConfigAndAlertGenerationInputs): ConfigFile[] {
   const platformFiles = [
@@ -159,16 +152,7 @@ function generateRequiredFiles(context: ConfigAndAlertGenerationInputs): ConfigF
     ...generateDataStoreValues(context)
   ];
   if (findPlatformInstaller(context))
-    return [
-      ...generateCommonManagementClusterManifests(context),
-      ...generateControllerPatchScriptIfNeeded(context),
-      ...generateNkpOverrideFiles(context),
-      ...platformFiles,
-      ...(usesThanos(context.plan)
-        ? [...generateInstallerPrometheusFiles(context), ...generators.thanos(context)]
-        : []),
-      ...generateBackupFiles(context)
-    ];
+    return [...generateCommonManagementClusterManifests(context), ...platformFiles, ...generateBackupFiles(context)];
   const delivery = findPlatformSetupInstructions(context)?.delivery?.file;
   return [
     ...generateCommonManagementClusterManifests(context),

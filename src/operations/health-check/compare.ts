@@ -19,7 +19,6 @@ import {
   type KubernetesObjectTotalsByKind
 } from "./objects.js";
 import type {PrometheusResultsByQuery} from "./prometheus.js";
-import type {ObservedControllerDeployment} from "./snapshot.js";
 import type {HealthCheckDefinitions} from "./tables.js";
 
 /** The data tables, and the choice of management cluster, for comparing measurements with a plan. */
@@ -83,8 +82,7 @@ export function compareMeasurementsWithPlan(
   plan: Plan,
   answers: readonly PrometheusResultsByQuery[],
   context: MeasuredVsPlannedOptions,
-  list?: KubernetesObjectTotalsByKind,
-  controllers?: readonly ObservedControllerDeployment[]
+  list?: KubernetesObjectTotalsByKind
 ): MeasuredVsPlannedComparison {
   const {catalog, queries, managementCluster: requestedId} = context;
   const ids = plan.demand.managementClusters.map(({id}) => id);
@@ -106,7 +104,7 @@ export function compareMeasurementsWithPlan(
     values,
     demand: compareDemand(values, demand),
     reconcilers: compareReconcilers(values, demand),
-    limits: evaluateLimitsWithMeasuredUsage(plan, demand, values, catalog, context, controllers),
+    limits: evaluateLimitsWithMeasuredUsage(plan, demand, values, catalog, context),
     ...checkMeasuredThresholds(values, plan, catalog, context),
     kinds: (list?.kinds ?? []).map(({kind, count, bytes}) => {
       const estimate = stored.find(({type}) => type === kind);

@@ -1,7 +1,8 @@
 // Reads a table from a text file or an Excel workbook. This module is separate from files.ts so that pages that only
 // read text do not load the workbook reader.
 
-import {legacyEncodings} from "./encodings.js";
+import {max} from "d3-array";
+import {decodeLegacyText, guessEncoding, legacyEncodings} from "./encodings.js";
 import {type DecodedTableText, decodeTextFile, InvalidUtf8Error, isExcelWorkbook} from "./files.js";
 import type {TableParseOptions} from "./tables.js";
 
@@ -16,8 +17,10 @@ export async function decodeTableFile(bytes: Uint8Array, spec: TableParseOptions
   return sheetAsText(bytes, spec);
 }
 
+const SEARCHED_LINES = 20;
+
 /** Decodes a text table. Excel on Windows saves CSV in a legacy code page, so that is the fallback, with a note. */
-async function decodeTextTable(bytes: Uint8Array, spec: TableParseOptions): Promise<DecodedTableText> {
+export function decodeTextTable(bytes: Uint8Array, spec: TableParseOptions): DecodedTableText {
   try {
     return {text: decodeTextFile(bytes), notes: []};
   } catch (error) {
@@ -25,8 +28,9 @@ async function decodeTextTable(bytes: Uint8Array, spec: TableParseOptions): Prom
     if (!(error instanceof InvalidUtf8Error) || isBinary) throw error;
   }
 
-  const {decodeLegacyText, guessEncoding} = await import("./legacy-text.js");
-  const encoding = spec.encoding ?? guessEncoding(bytes);
+  const countKnown = (text: string) =>
+    max(text.split("\n", SEARCHED_LINES), (line) => spec.countKnownHeadings?.(line.split(/[,;\t]/))) ?? 0;
+  const encoding = spec.encoding ?? guessEncoding(bytes, countKnown);
   const name = legacyEncodings[encoding]?.name ?? encoding;
   const note = spec.encoding
     ? `used the ${name} encoding`

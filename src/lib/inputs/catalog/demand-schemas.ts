@@ -72,8 +72,6 @@ export const prometheusSeriesPerObjectRowSchema = createRowSchemaWithCitation({
   per: enumCellSchema(scalingUnitIds),
   series: integerCellSchema,
   conditions: integerCellSchema,
-  /** The series that the generated configuration exports, as defined in flags/state-metrics.csv. */
-  exported: integerCellSchema,
   why: optionalTextCellSchema
 });
 

@@ -29,7 +29,6 @@ import {nameProfile} from "./fleet/profiles.js";
 import {getSettingEntryLabel, hasSettingEntryLabels} from "./forms/amount-labels.js";
 import {listGrowthEvents} from "./growth-events.js";
 import {findGrowthFieldKey} from "./growth-fields.js";
-import {migrateImportChoices} from "./import-choices.js";
 import {formatStoredAmount, getPriceIdUnit, showListedPrices} from "./input-units.js";
 import {
   applyLegacyDefaults,
@@ -208,7 +207,7 @@ function parseFields(query: string, catalog: Catalog): ParsedScenarioQuery {
     ([name]) => !isPageParameter(name) && name !== "v" && name !== "saved" && !isRetiredSetting(name)
   );
   const {input, problems} = parseQueryParameters(
-    withManagedService(migrateImportChoices(parameters)),
+    withManagedService(parameters),
     "a scenario",
     findSettingKey,
     parseParameter
