@@ -12,6 +12,7 @@ import {parseCapiMeasurementOptions} from "./capi-options.js";
 import {capiWanExperiment} from "./capi-wan.js";
 import {measureEtcdDiskLatency} from "./etcd-disk-latency.js";
 import {type EtcdLoadResult, measureEtcd} from "./etcd-load.js";
+import {etcdWritesExperiment} from "./etcd-writes-load.js";
 import {runExperiment} from "./experiment.js";
 import {fluxExperiment, fluxWanExperiment} from "./flux-load.js";
 import {buildGoProgram, findGoProgramSource} from "./go-programs.js";
@@ -20,12 +21,14 @@ import {type LabWorkspace, runInWorkspace} from "./processes.js";
 import {measurePrometheus, type PrometheusLoadResult} from "./prometheus-load.js";
 import {describeMachine, readProgramVersion} from "./readings.js";
 import {remoteWriteExperiment, remoteWriteWanExperiment} from "./remote-write-load.js";
+import {smallObjectsExperiment} from "./small-objects-load.js";
 import {measureThanos} from "./thanos-load.js";
 import {runWanExperiment} from "./wan-load.js";
 import {measureWorkloadSeries} from "./workload-series.js";
 
 const usage = `npm run measure -- etcd | prometheus
 npm run measure -- etcd-disk [delay in ms …]
+npm run measure -- etcd-writes | small-objects [run …]
 npm run measure -- thanos [experiment or run …]
 npm run measure -- argo-cd | flux | autoscaler | remote-write | series [run …]
 npm run measure -- wan capi | argo-cd | flux | remote-write [run …]
@@ -38,6 +41,8 @@ try {
   if (subject === "capi") await measureCapi(parseCapiMeasurementOptions(flags), reportWithTime);
   else if (subject === "etcd") await measure("etcd", "etcd-server", measureEtcd, etcdRatios);
   else if (subject === "etcd-disk") await measureEtcdDiskLatency(flags, reportWithTime);
+  else if (subject === "etcd-writes") await runExperiment(etcdWritesExperiment, flags, reportWithTime);
+  else if (subject === "small-objects") await runExperiment(smallObjectsExperiment, flags, reportWithTime);
   else if (subject === "prometheus") await measure("prometheus", "prometheus", measurePrometheus, prometheusRatios);
   else if (subject === "thanos") await measureThanos(flags, reportWithTime);
   else if (subject === "argo-cd") await measureArgoCd(() => runExperiment(argoCdExperiment, flags, reportWithTime));

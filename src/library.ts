@@ -137,7 +137,7 @@ export function parseScenario(content: unknown): ScenarioInput {
  *
  * @param text A table such as CSV, the output of a command such as kubectl, or cluster manifests.
  * @param options Corrections to the columns, and the plan to import into.
- * @throws Error if the list is invalid or has two meanings. The message gives the totals and the columns of each.
+ * @throws Error if the list is invalid or has open rows. The message gives the columns or cells that settle them.
  * @example
  * const {scenario, notes} = parseFleet(readFileSync("fleet.csv", "utf8"));
  */

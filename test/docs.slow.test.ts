@@ -214,8 +214,8 @@ describe("the manual's examples", () => {
       "four servers with # cores, # GiB of RAM and # TB of SSD, for #."
     ],
     ["hardware", `${firstOrder} --hosts new`, /(\S+) TB usable/, "× 70% = # TB"],
-    ["model", edgeFleet, /workers (\d+) × /, "reduces the workers from # to"],
-    ["model", `${edgeFleet} --set rule/node-pods=250`, /workers (\d+) × /, " to #. See"],
+    ["model", `${edgeFleet} --set rule/node-pods=110`, /workers (\d+) × /, "reduces the workers from # to"],
+    ["model", edgeFleet, /workers (\d+) × /, " to #. See"],
     ["model", "plan --clusters 300 --sized-for today", /Required today \d+ (\d+)/, "needs # vCPU today"],
     [
       "model",
@@ -223,7 +223,7 @@ describe("the manual's examples", () => {
       /growth to (\d+) .* First order \d+ (\d+)/,
       "reaches # clusters within a year, and then needs # vCPU"
     ],
-    ["model", firstOrder, /Capacity: (\d+) clusters, limited by platform worker pod slots/, "capacity of # clusters"],
+    ["model", firstOrder, /Capacity: (\d+) clusters, limited by platform worker CPU/, "capacity of # clusters"],
     [
       "contributing/sizing-rules",
       "plan --clusters 5000 --regions 3 --basis guide",

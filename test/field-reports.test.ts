@@ -234,7 +234,7 @@ describe("the planner, given a publicly reported problem,", () => {
       "OpenShift's Prometheus measurements",
       {clusters: 1, machines: 100, centraliseMetrics: true, metricsFilter: "all"},
       "series-not-measured",
-      /memory \([\d.]+ GB\) and disk \([\d.]+ GB for one copy of all series\) .* range is [\d,]+ to [\d,]+/
+      /memory \([\d.]+ GB\) and disk \([\d.]+ GB\) .* range is [\d,]+ to [\d,]+/
     ],
     [
       "Kyma's 6,000 objects",

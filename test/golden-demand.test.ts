@@ -40,22 +40,25 @@ const has =
     keys.every((key) => key in input);
 const readNumber = (input: Values, key: string) => input[key] ?? Number.NaN;
 
-/** Returns a case's fleet in one management cluster, with the 500-cluster cap that the cases assume. */
+/** Returns a case's fleet in one management cluster. The cases assume a cap of 500 clusters, and no objects of NKP. */
 function buildScenario(input: Values): ScenarioInput {
   const clusters = readNumber(input, "clusters");
   const machines =
     "workers" in input && "cp" in input
       ? clusters * (readNumber(input, "cp") + readNumber(input, "workers"))
       : readNumber(input, "cp_machines") + readNumber(input, "workers");
-  return {clusters, machines, layout: "single", policyCap: 500};
+  return {clusters, machines, layout: "single", policyCap: 500, tenants: {nkp: 0}};
 }
 
 describe("calculated sizing, compared with published values,", () => {
   each("demand", has("clusters"), (input, expected) => {
     const {demand, limits, needed} = plan(buildScenario(input), catalog);
     const [hubDemand] = demand.managementClusters;
+    // The cases count the series of Cluster API's full configuration, which a user can enter.
+    const overrides = Object.fromEntries(catalog.seriesPerObject.map(({id, series}) => [`series/${id}`, series]));
+    const full = plan({...buildScenario(input), platform: "cluster-api", overrides}, catalog).demand;
     expectClose(hubDemand?.customResources.likely, expected.crs);
-    expectClose(hubDemand?.capiSeries.likely, expected.series);
+    expectClose(full.managementClusters[0]?.capiSeries.likely, expected.series);
     if (expected.n_mgmt === undefined) return;
     const policy = limits.find(({id}) => id === "clusters-per-management-cluster");
     expect(policy?.needs).toBe(expected.n_mgmt_policy500);

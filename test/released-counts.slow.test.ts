@@ -161,7 +161,12 @@ describe("a plan from release 0.9.0", () => {
   });
 
   test.each(plans)("keeps them after an edit of the file: $flags", ({file, regions}) => {
-    const edited = parseScenarioFile(JSON.stringify({...file, currency: {CHF: 0.85}}), catalog);
+    // An edit keeps the count only as a minimum, and NKP's later limit of 1,200 clusters would raise one plan's.
+    const edits = {
+      currency: {CHF: 0.85},
+      overrides: {...(file as ScenarioInput).overrides, "limit/nkp-clusters": 3_619}
+    };
+    const edited = parseScenarioFile(JSON.stringify({...file, ...edits}), catalog);
     expectRegions(listRegions(edited, "2027-01-01", correct(getCatalog(edited.input))), regions);
   });
 

@@ -34,8 +34,10 @@ describe.each(saved)("$name", ({file}) => {
   test("needs no hardware once approved, and no order once approved again", () => {
     const input = open(file);
     const first = forecast(input);
-    // That release left a small store gateway no memory headroom, so its VM may be enlarged on the same servers.
-    expect(getOrder(first, 0).filter(({kind, role}) => kind !== "vm" || role !== "thanos-store")).toEqual([]);
+    // That release left a small store gateway no memory headroom, and the controllers no room for their standby. Both
+    // can need VMs on the same servers.
+    const isCorrected = (role = "") => ["thanos-store", "platform"].includes(role);
+    expect(getOrder(first, 0).filter(({kind, role}) => kind !== "vm" || !isCorrected(role))).toEqual([]);
     expect(getOrder(forecast({...input, ...approvePlan(first)}), 0)).toEqual([]);
   });
 

@@ -448,10 +448,10 @@
         level: note
         code: pod-limit
         message: "The plan assumes ((maxPods)) pods per node. On management nodes that these files do not create, set the kubelet's maxPods to ((maxPods)), with a /((nodeMask)) pod range per node."
-    - ((if lacksPodRanges)):
+    - ((if podNetwork)):
         level: warning
         code: pod-network-too-small
-        message: "The /16 pod network has too few /((nodeMask)) ranges for the management cluster's nodes. Enlarge it before you create the cluster."
+        message: "A /16 pod network has too few /((nodeMask)) ranges for the management cluster to grow. The kubeadm configuration and NKP's up.sh use ((podNetwork)), which must not overlap your networks. With any other method, including management.sh, set that range before you create the cluster."
     - ((if exceedsNkpPods)):
         level: warning
         code: pod-limit-too-high

@@ -28,6 +28,7 @@
 - {id: CONTROL_PLANE_ENDPOINT_HOST, about: Exported per cluster, elsewhere: true}
 - {id: CONTROL_PLANE_KIND, about: Exported per cluster if its control plane is hosted, elsewhere: true}
 - {id: MANAGEMENT_ENDPOINT, about: Exported if kubeadm sets up the control plane, elsewhere: true}
+- {id: HOST_SITE, about: Exported per cluster at edge sites on bare metal, elsewhere: true}
 - {id: NETWORK_CIDR, about: Exported per cluster if the networks are peered, elsewhere: true}
 - {id: CONTROL_PLANE_SUBNET_CIDR, about: Derived from NETWORK_CIDR by cluster.sh, elsewhere: true}
 - {id: NODE_SUBNET_CIDR, about: Derived from NETWORK_CIDR by cluster.sh, elsewhere: true}

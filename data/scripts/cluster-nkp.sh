@@ -51,3 +51,4 @@ found=$("$kubectl" -n "$namespace" get "cluster.cluster.x-k8s.io/$cluster" --ign
   --timeout "$timeout" ${flags[@]+"${flags[@]}"}
 "$kubectl" -n "$namespace" wait "cluster.cluster.x-k8s.io/$cluster" --for="condition=$available" \
   --timeout="$timeout"
+((if sendsMetrics)) ./metrics.sh "$namespace" "$cluster"

@@ -24,6 +24,7 @@ deliver() { if [[ -n ${OUT:-} ]]; then cat >"$OUT"; else "${apply[@]}"; fi; }
 ((if hasOverlay))   "$kubectl" kustomize "$folder"
 ((if hasOverlay)) }
 ((size))
+((if siteOverlay)) export HOST_SITE=${HOST_SITE:?"set it to the site label of the BareMetalHosts for this cluster, such as store-12"}
 
 ((choice))
 ((if !choice)) namespace=${namespaces[0]}
@@ -51,6 +52,7 @@ by_template() {
   "$clusterctl" generate cluster "$CLUSTER_NAME" --from "$folder/template-$size.yaml" --target-namespace "$namespace" |
 ((if spreadOverZones))     sed '/^ *failureDomain: ""$/d' | # the API server rejects an empty zone
 ((if optionalFields))     overlay ((optionalFields)) |
+((if siteOverlay))     overlay ((siteOverlay)) |
 ((if networkOverlay))     overlay ((networkOverlay)) |
     deliver
 }

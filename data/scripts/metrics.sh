@@ -55,7 +55,7 @@ spec:
   strategy: Reconcile
   clusterSelector:
     matchLabels:
-      metrics-of: "$2"
+      ((clusterLabel)): "$2"
   resources:
     - kind: Secret
       name: $name
@@ -101,6 +101,9 @@ authority() {
 }
 authority authority thanos-ca
 authority writers metrics-writers-ca
+((if hasGoogleKey)) for name in "${!OBJECT_STORE_SERVICE_ACCOUNT@}"; do # the key's JSON must fit on one line of the Secret
+((if hasGoogleKey))   export "$name=${!name//[$'\r\n']/}"
+((if hasGoogleKey)) done
 ((if !hasResidency)) if [[ -e object-store/secret.yaml ]]; then envsubst <object-store/secret.yaml | "${apply[@]}" -f -; fi
 ((if hasResidency)) envsubst <"$secret" | "${apply[@]}" -f -
 if [[ ! -e $agent ]]; then exit; fi
@@ -139,9 +142,23 @@ fi
 export METRICS_ENDPOINT
 for namespace in "${namespaces[@]}"; do
   "$kubectl" create namespace "$namespace" --dry-run=client -o yaml | "${apply[@]}" -f -
-  for cluster in $("$kubectl" -n "$namespace" get clusters.cluster.x-k8s.io --selector metrics=central -o name); do
-    "$kubectl" -n "$namespace" label --overwrite "$cluster" "metrics-of=${cluster#*/}"
+  for cluster in $("$kubectl" -n "$namespace" get clusters.cluster.x-k8s.io((if labelsClusters:  --selector metrics=central)) -o name); do
+((if labelsClusters))     "$kubectl" -n "$namespace" label --overwrite "$cluster" "metrics-of=${cluster#*/}"
     "$kubectl" -n "$namespace" get clusterresourceset "metrics-of-${cluster#*/}" >/dev/null 2>&1 || certify "$namespace" "${cluster#*/}"
   done
   "${CLUSTERCTL:-clusterctl}" generate yaml --from "$agent" | "${apply[@]}" -n "$namespace" -f -
 done
+
+((if hasMixins)) echo "Installing the standard alerts for workload clusters"
+((if hasMixins)) owner=((ruleOwner))
+((if hasMixins)) targets=(monitoring)
+((if hasMixinRuler)) if [[ $entry == monitoring/remote-write.yaml ]]; then # one copy per namespace keeps each query small
+((if hasMixinRuler))   "${monitoring[@]}" delete prometheusrules --selector release=mixins --ignore-not-found
+((if hasMixinRuler))   owner=headroom-mixins
+((if hasMixinRuler))   targets=("${namespaces[@]}")
+((if hasMixinRuler)) fi
+((if hasMixins)) # The chart's name becomes the label that selects the rules. It has no value for their interval.
+((if hasMixins)) rules=$("${HELM:-helm}" template mixins kube-prometheus-stack --version 88.5.3 --set "nameOverride=$owner" \
+((if hasMixins))   --repo https://prometheus-community.github.io/helm-charts --values monitoring/mixin-values.yaml |
+((if hasMixins))   awk '/^ +namespace:/ {next} {print} sub(/- name: .*/, "") {print $0 "  interval: ((ruleSeconds))s"}')
+((if hasMixins)) for namespace in "${targets[@]}"; do "${apply[@]}" -n "$namespace" -f - <<<"$rules"; done

@@ -24,7 +24,7 @@ while read -r pool variable kubelet; do
   patch="[{\"op\": \"add\", \"path\": \"$path\", \"value\": $value}]"
   if [[ $variable != workerConfig ]] || ! "$kubectl" patch "${cluster[@]}" --type json -p "$patch"; then
     echo "Could not set workerConfig.kubeletConfiguration.maxPods to $max_pods on the node pool $pool." >&2
-    echo "Set it in the NKPCluster yourself, or plan with 110 pods per node." >&2
+    echo "Set it in the NKPCluster yourself, or plan with --set rule/node-pods=110." >&2
     exit 1
   fi
 done <<<"$pools"

@@ -63,6 +63,12 @@ function createEntryPlugin(cells: readonly PageCode[]): Plugin {
       import {define} from ${quote(client, "main.js")};
       ${cells.map(({id, node, mode}) => transpileJavaScript(node, {id, mode, path: "/index"})).join("")}`,
     "/bundle/page-index.js": `export * from ${quote("src/index.md")};`,
+    // The tables of the older encodings would take the page past its size limit.
+    "./legacy-text.js": `
+      export function guessEncoding() {
+        throw new Error("must be UTF-8 text in a saved web page. Save the file as UTF-8, or import it on the site");
+      }
+      export const decodeLegacyText = guessEncoding;`,
     "observablehq:runtime": `export * from ${quote(client, "runtime.js")};`,
     "observablehq:stdlib": `
       export {Generators, Mutable, resize} from ${quote(client, "stdlib.js")};

@@ -9,6 +9,7 @@ import {isFieldSpecificToGrowthMode} from "../lib/inputs/scenario/growth-fields.
 import {serializeFieldValue} from "../lib/inputs/scenario/link.js";
 import {completeScenario} from "../lib/inputs/scenario/scenario.js";
 import {specifiesGrowth} from "../lib/model/fleet/projection.js";
+import {withEtcdGrowth} from "../operations/detected-scenario.js";
 import {describeAssumedScenarioSettings} from "../operations/health-check/assumptions.js";
 import {inferScenarioFromSnapshot} from "../operations/health-check/snapshot.js";
 import {
@@ -106,13 +107,14 @@ export function deriveScenarioFromClusterSnapshots(
     flagInput.clusters && clusters && machines && Math.round((machines / clusters) * flagInput.clusters);
   const scaled = scaledMachines &&
     saved.machines === undefined && {clusters: flagInput.clusters, machines: scaledMachines};
-  const input = context.withFlags({...detected, ...saved, ...scaled} as ScenarioInput);
+  const pace = fitMetricTrendsToSnapshots(snapshots, tables);
+  const entered = context.withFlags({...detected, ...saved, ...scaled} as ScenarioInput);
+  const input = withEtcdGrowth(entered, pace, latest.collectedAt);
 
   // The verify command puts the assumptions and growth trends in its report instead.
   if (command.name !== "verify")
     for (const sentence of describeAssumedScenarioSettings(input, completeScenario(input, catalog), tables, latest))
       report(sentence);
-  const pace = fitMetricTrendsToSnapshots(snapshots, tables);
   for (const trend of command.name === "verify" ? [] : findTrendsOutgrowingFleet(pace))
     files.log(
       `--cluster: ${formatMessage(tables, "faster/unplanned", {what: describeGrowthOutpacingFleet(trend, tables)})}`

@@ -12,6 +12,7 @@ import {planBom} from "../lib/model/plan/bom-plan.js";
 import {listManagementClusterDemands} from "../lib/model/plan/hardware.js";
 import {toJsonForm} from "../lib/outputs/released/scenario-json.js";
 import {type VersionsToValidateAgainst, validateFlagsAndServiceAccounts} from "../operations/config/check/check.js";
+import type {OutputFileReader} from "../operations/config/config-file.js";
 import type {ConfigAndAlertGenerationInputs, TargetComponentVersions} from "../operations/config/context.js";
 import {diffConfigFiles, generateConfigFiles} from "../operations/config/files.js";
 import {listConfigNotices, listSizingOnlyConfigNotices} from "../operations/config/notices.js";
@@ -23,11 +24,7 @@ import {
   formatConfigFilesWrittenReport,
   formatFlagValidationReport
 } from "../operations/config/terminal-report.js";
-import {
-  type ConfigFolderUpdate,
-  type OutputFileReader,
-  prepareConfigFolderUpdate
-} from "../operations/config/user-values/update-folder.js";
+import {type ConfigFolderUpdate, prepareConfigFolderUpdate} from "../operations/config/user-values/update-folder.js";
 import {
   findVersionProblem,
   parseComponentVersion,

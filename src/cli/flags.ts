@@ -131,9 +131,9 @@ export const cliFlagDefinitions = {
     Correct the column mapping of an imported list or quote, as HEADING=FIELD pairs such as
     "Site=name,Size=workers,Status=ignore".`,
   cells: defineFlag(parseCellRules, "LIST", `${SINGLE_SCENARIO_COMMANDS} compare`)`
-    Settle whole columns of a fleet list, as HEADING=RULE pairs such as "Nodes=sum,Masters=3". For cells such as
-    "healthy: 5, danger: 1", the rule is sum or one of the words. For cells without a number, it is a number or skip.
-    For a status, it is all, or the values that count, such as live+degraded.`,
+    Say what the cells of a fleet list mean. HEADING:VALUE=MEANING settles one value, such as "Status:Sunset=skip", as
+    count, skip, controlPlane, worker or a number. HEADING=RULE settles a column: sum or one word for cells such as
+    "healthy: 5, danger: 1", a number or skip for cells without a number, and all or live+degraded for a status.`,
   sheets: defineFlag(parseSheetNames, "LIST", `${SINGLE_SCENARIO_COMMANDS} compare`)`
     Sheets to read from the fleet list, or else from the other imported file, such as "Americas,Europe".`,
   encoding: defineFlag(parseEncoding, "NAME", `${SINGLE_SCENARIO_COMMANDS} compare`)`

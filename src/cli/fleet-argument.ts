@@ -1,8 +1,6 @@
 // Resolves the file in a command such as `headroom bom fleet.csv`, which is a fleet list or a saved plan.
 
-import {isObject, tryParseJson} from "../lib/common/text/parse.js";
-import {hasTable, isManifest, isWebPage, isYaml} from "../lib/inputs/scenario/file-kinds.js";
-import {findSettingKey} from "../lib/inputs/scenario/short-forms.js";
+import {isFleetText} from "../lib/inputs/scenario/file-kinds.js";
 import {findImportFlag, type ParsedCommand} from "./arguments.js";
 import type {CliEnvironment} from "./environment.js";
 import {SPREADSHEET_FILE} from "./mistakes.js";
@@ -38,17 +36,7 @@ export function isFleetList(path: string, files: CliEnvironment): boolean {
     // The reader of its likelier kind reports the cause, or decodes the file.
     return !/\.(?:json|ya?ml|html)$/i.test(path);
   }
-  if (isWebPage(text)) return false;
-  if (isManifest(text) || hasTable(text) || /^\s*(?:\[|- |---\s+- )/.test(text)) return true;
-
-  // An API's response can also have "clusters" or "name", but a scenario has no list of clusters.
-  const json = tryParseJson(text);
-  if (isObject(json)) {
-    const hasRecords = ([key, value]: [string, unknown]) =>
-      Array.isArray(value) && isObject(value[0]) && (key === "clusters" || !findSettingKey(key));
-    return json.schema === undefined && Object.entries(json).some(hasRecords);
-  }
-  return isYaml(text) ? /^(?:clusters|items):\s*\n\s*- /m.test(text) : !/^\s*\{/m.test(text);
+  return isFleetText(text);
 }
 
 /**

@@ -3,13 +3,13 @@
 import {sort} from "d3-array";
 import type {Geography} from "../importers/fleet/geography.js";
 import type {ImportedFleet} from "../importers/fleet/imported-fleet.js";
+import {describeOpenRows, describeRowCounts, describeSkippedRows, readFleetList} from "../importers/fleet/statement.js";
 import {type ImportableScenarioFieldKey, importScenarioFieldFromFile, inspectList} from "../importers/lists.js";
 import {readGitOpsFolder} from "../importers/manifests/gitops-folder.js";
 import {describeRecount} from "../importers/manifests/render-command.js";
-import {CellError} from "../importers/table/cell-numbers.js";
 import {normalizeColumnHeading} from "../importers/table/column-mapping.js";
 import {buildInventoryParseOptions, describeInventoryFormatAndColumns} from "../importers/table/list.js";
-import {formatInventoryImportMessage} from "../importers/table/messages.js";
+import {formatInventoryImportMessage, shortenList} from "../importers/table/messages.js";
 import {getErrorMessage} from "../lib/common/text/parse.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {hardwareKeys} from "../lib/inputs/scenario/unnamed-region.js";
@@ -37,7 +37,6 @@ export async function importScenarioListsFromFiles(
   const {lists = {}, columns = {}, cells = {}, encoding} = command;
   const input: ScenarioInput = {};
   const appliedPairs = new Set<string>();
-  const fleetHeadings: string[] = [];
 
   // A cluster list can set the regions that hosts are assigned to, so it comes first.
   const entries = Object.entries(lists) as [ImportableScenarioFieldKey, string][];
@@ -69,16 +68,13 @@ export async function importScenarioListsFromFiles(
       const contents = folder
         ? readGitOpsFolder(folder, file)
         : await files.readTable(file, buildInventoryParseOptions(key, files.loadOperationsTables(), options));
+      const list = [contents, files.loadOperationsTables(), options] as const;
       const {
         input: imported,
         layout,
-        notes,
-        totals,
         fleet
-      } = importOrExplain(log, key, contents, files.loadOperationsTables(), options);
-      log([...describeInventoryFormatAndColumns(layout), ...notes, `total: ${totals}`]);
+      } = key === "classes" ? importFleet(log, ...list) : importOther(log, key, ...list);
       if (fleet?.recount) log([describeRecount(fleet.recount)]);
-      if (fleet) fleetHeadings.push(...layout.columns.map(({heading}) => normalizeColumnHeading(heading)));
       for (const {heading, field} of layout.columns) appliedPairs.add(`${normalizeColumnHeading(heading)}=${field}`);
       // These depend on the scenario that the flags apply to, so `ImportedFleet.tabulate()` supplies them later.
       const {profileGrowth: _growth, regionMachines: _machines, ...settings} = imported;
@@ -95,8 +91,8 @@ export async function importScenarioListsFromFiles(
     }
   }
 
-  const unsettled = Object.entries(cells).find(([heading]) => !fleetHeadings.includes(normalizeColumnHeading(heading)));
-  if (unsettled) throw new Error(`--cells ${unsettled.join("=")}: no fleet list has that heading`);
+  const [rule] = lists.classes ? [] : Object.entries(cells);
+  if (rule) throw new Error(`--cells ${rule.join("=")}: no fleet list has that heading`);
 
   const unused = Object.entries(columns).find(
     ([heading, field]) => !appliedPairs.has(`${normalizeColumnHeading(heading)}=${field}`)
@@ -110,20 +106,49 @@ export async function importScenarioListsFromFiles(
   return input;
 }
 
-/** Imports a list. If it is refused, this first prints the columns and the notes that led to the refusal. */
-function importOrExplain(
-  log: (lines: readonly string[]) => void,
-  ...list: Parameters<typeof inspectList>
-): ReturnType<typeof importScenarioFieldFromFile> {
+type Log = (lines: readonly string[]) => void;
+type Imported = ReturnType<typeof importScenarioFieldFromFile>;
+
+/** Prints the account of a fleet list, and imports it unless a row is open. */
+function importFleet(log: Log, ...list: Parameters<typeof readFleetList>): Imported {
+  const [, tables] = list;
+  const account = readFleetList(...list);
+  const {format, grids, regions} = account;
+  const columns = [
+    ...new Map(grids.flatMap((grid) => grid.columns).map((column) => [column.heading, column])).values()
+  ];
+  if (columns.length)
+    log([
+      ...describeInventoryFormatAndColumns({format, columns}),
+      describeRowCounts(account),
+      ...describeSkippedRows(account)
+    ]);
+
+  const problem = describeOpenRows(account, tables);
+  let imported: Imported | undefined;
   try {
-    return importScenarioFieldFromFile(...list);
+    if (problem) throw new Error(problem);
+    imported = account.finish();
+  } finally {
+    log(imported?.notes ?? [...account.notes, ...account.lost]);
+  }
+
+  const describe = ({region, ...totals}: (typeof regions)[number]) =>
+    `${region ? `region ${region}` : "no region"}: ${formatInventoryImportMessage(tables, "clusters/totals", totals)}`;
+  log([...shortenList(regions.length > 1 ? regions.map(describe) : []), `total: ${imported.totals}`]);
+  return imported;
+}
+
+/** Imports another list. If it is refused, this first prints the columns and the notes that led to the refusal. */
+function importOther(log: Log, ...list: Parameters<typeof inspectList>): Imported {
+  try {
+    const imported = importScenarioFieldFromFile(...list);
+    log([...describeInventoryFormatAndColumns(imported.layout), ...imported.notes, `total: ${imported.totals}`]);
+    return imported;
   } catch (error) {
     // A file without columns fails here with the same error.
-    const [key, , tables] = list;
     const {layout, notes} = inspectList(...list);
     log(layout.columns.length ? [...describeInventoryFormatAndColumns(layout), ...notes] : notes);
-    if (key === "classes" && error instanceof CellError && error.lacksNumber)
-      log([formatInventoryImportMessage(tables, "clusters/settle", {heading: error.column.heading})]);
     throw error;
   }
 }

@@ -34,11 +34,14 @@ export function addFileImportButton(
   const importFile = async (file: File | File[], isPasted = false) => {
     const name = Array.isArray(file) ? (file[0]?.webkitRelativePath.split("/")[0] ?? "Folder") : file.name;
     try {
-      const [{previewList}, tables] = await Promise.all([import("./import-list.js"), loadInventoryImportTables()]);
+      const [{previewList}, tables] = await Promise.all([
+        import("./imports/preview-list.js"),
+        loadInventoryImportTables()
+      ]);
       const onImported = (totals: string) =>
         message.replaceChildren(html`<p class="aside">Imported ${name}: ${totals}.</p>`);
       message.replaceChildren();
-      await previewList({key, file, name, isPasted, tables, getContext: () => shown, apply, onImported});
+      await previewList({key, file, name, isPasted, tables, context: shown, apply, onImported});
     } catch (error) {
       message.replaceChildren(
         html`<p class="message">${name}: ${getErrorMessage(error)}. No settings were changed.</p>`

@@ -15,7 +15,6 @@ import {completeScenario, resolvePriceBookId} from "../lib/inputs/scenario/scena
 import {renderAssumptionList} from "./assumptions.js";
 import {createButton, dimStaleResultElements, el} from "./dom.js";
 import {enableOverrideEditingInFormulaPanel} from "./explain.js";
-import {listenForDroppedList} from "./fleet/open.js";
 import {clearLoadFailure, reportLoadFailure} from "./load-failure.js";
 import {connectPage} from "./page-scenario.js";
 import {loadLocator} from "./places.js";
@@ -23,6 +22,7 @@ import {listenForPrinting} from "./print.js";
 import {createSettingsDrawer} from "./scenario/drawer.js";
 import {createFileMenu} from "./scenario/file-menu.js";
 import {followOptions} from "./scenario/follow-options.js";
+import {listenForDroppedFiles} from "./scenario/open-files.js";
 import {createPrintedWhatIf} from "./scenario/plan-state.js";
 import {createRail} from "./scenario/rail.js";
 import {loadPlan, openLinkedPlan, reportChanges} from "./scenario/saved-plan.js";
@@ -158,7 +158,7 @@ export function createScenarioInput<Value = ScenarioInput>(
   onProvisionalPlanSettled(store, notifyCells);
   root.addEventListener("input", (event) => event.target !== root && event.stopImmediatePropagation());
   listenForUndo(store);
-  listenForDroppedList(store);
+  listenForDroppedFiles(store, replacePlan);
   enableOverrideEditingInFormulaPanel(store);
   report(opened);
   checkSimulationParameters(catalog, opened.input).then((problems) => {

@@ -7,7 +7,6 @@ import {withoutFleetSize} from "../lib/inputs/scenario/machine-ratio.js";
 import {addAliases} from "../lib/inputs/scenario/short-forms.js";
 import {readSettings} from "../lib/outputs/plan-functions.js";
 import type {RowSource} from "../lib/outputs/row-functions.js";
-import {formatColumnChoices} from "./fleet/questions.js";
 import {importScenarioFieldFromFile} from "./lists.js";
 import {normalizeColumnHeading} from "./table/column-mapping.js";
 import {parseCellRules, parseColumnMapping} from "./table/fields.js";
@@ -17,6 +16,11 @@ interface FleetOptions {
   readonly cells?: Readonly<Record<string, string>>;
   readonly scenario?: ScenarioInput;
 }
+
+const formatColumnChoices = (pairs: Readonly<Record<string, string>>): string =>
+  Object.entries(pairs)
+    .map((pair) => pair.join("="))
+    .join();
 
 export type ListTables = Parameters<typeof importScenarioFieldFromFile>[2];
 
@@ -43,10 +47,8 @@ export function parseFleetList(
   );
   const isListed = (name: string) =>
     layout.columns.some(({heading}) => normalizeColumnHeading(heading) === normalizeColumnHeading(name));
-  for (const [option, pairs] of Object.entries({columns, cells})) {
-    const unknown = Object.keys(pairs).find((name) => !isListed(name));
-    if (unknown) throw new Error(`options.${option} must use the list's headings, got ${JSON.stringify(unknown)}`);
-  }
+  const unknown = Object.keys(columns).find((name) => !isListed(name));
+  if (unknown) throw new Error(`options.columns must use the list's headings, got ${JSON.stringify(unknown)}`);
 
   const {machinesPerCluster: _, ...settings} = withoutFleetSize(earlier);
   const scenario = addAliases(structuredClone(withVersion({...settings, ...input})));

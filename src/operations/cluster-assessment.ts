@@ -405,6 +405,8 @@ export function assessRunningCluster(
     verdict.room.findIndex(({id}) => id === `machines/${role === "worker" ? "platform" : role}`);
   const exceeded = verdict.room.find(({id, used, capacity}) => used > capacity && !/^machines|^etcd-db/.test(id));
   const context = buildRunningContext(snapshot, plan, catalog, tables);
+  const versionsAndFlags = remediateVersion(snapshot, context, tables, today);
+  const raisesQps = versionsAndFlags.some(({setting}) => setting.includes("--kube-api-qps"));
   const remediations = [
     ...remediateEtcd(snapshot, plan, tables),
     ...runningManagers(snapshot.controllers, context).flatMap((running) =>
@@ -413,8 +415,13 @@ export function assessRunningCluster(
     ...sort(planOnCurrentNodes ? recommendNodeUpgrades(planOnCurrentNodes, limits, catalog) : [], urgencyRank).map(
       toNodeRemediation
     ),
-    ...remediateLimits(limits, exceeded, catalog, tables),
-    ...remediateVersion(snapshot, context, tables, today)
+    ...remediateLimits(
+      limits.filter(({id}) => id !== "client-qps" || !raisesQps),
+      exceeded,
+      catalog,
+      tables
+    ),
+    ...versionsAndFlags
   ];
   return {...verdict, mends: remediations};
 }

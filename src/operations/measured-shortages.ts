@@ -91,7 +91,7 @@ export function applyObservedGrowth(
 ): ResourceHeadroomRow[] {
   const updated = rows.map((row) => {
     const resource = shortages.find(({id}) => row.id === (id === "etcd-size" ? "etcd-db" : "machines/control-plane"));
-    if (!resource || (row.runsOut && row.runsOut <= resource.date)) return row;
+    if (!resource || (row.runsOut && row.runsOut < resource.date)) return row;
 
     // A larger fleet could exhaust the control plane's CPU first, but this growth is in its memory.
     const {unit, used, capacity} = resource;

@@ -159,8 +159,11 @@ export function reviewRunningCluster(
   };
 }
 
-const isShortToday = (forecast: GrowthForecast) => getRunway(forecast).shortages.some(({month}) => !month);
-const nextShortage = (forecast: GrowthForecast) => getRunway(forecast).shortages.find(({month}) => month > 0);
+/** Lists the shortages that follow from the fleet's size. A measured one has an outlook and a range of its own. */
+const listFleetShortages = (forecast: GrowthForecast) =>
+  getRunway(forecast).shortages.filter(({isMeasured}) => !isMeasured);
+const isShortToday = (forecast: GrowthForecast) => listFleetShortages(forecast).some(({month}) => !month);
+const nextShortage = (forecast: GrowthForecast) => listFleetShortages(forecast).find(({month}) => month > 0);
 
 /** Describes the next resource to run out as the fleet grows, and the growth rate that this assumes. */
 function describeOutlook(
@@ -261,6 +264,7 @@ function scheduleSteps(
   const remediationSteps = remediations.flatMap((remediation) => {
     const {kind, problem, command} = remediation;
     const action = findAction(remediation);
+    // A plan that was not made from these snapshots lacks their growth.
     const full = kind === "quota" && shortages.find(({id}) => id === "etcd-size");
     if (full && !(action && action.date <= full.date)) return step(full.date, problem, "", command);
     if (action) return command ? step(action.date, problem, action.why, command) : actionToStep(action);

@@ -27,8 +27,9 @@ describe.each(Object.entries(checks))("%s", (name, check) => {
     let statements = 0;
     for (const [id, draw] of cases) {
       const {input, today, name: fleet} = draw();
-      // The example's layouts cost the same, unless its regions outgrow the limit on Machines.
-      const outgrown = name === "testedMaximum" && {overrides: {...fixedMachineLimit.overrides, ...input.overrides}};
+      // The example's layouts cost the same, unless its regions outgrow the limit on Machines or those of NKP.
+      const limits = {...fixedMachineLimit.overrides, "limit/nkp-clusters": 5_000, "limit/nkp-objects": 200_000};
+      const outgrown = name === "testedMaximum" && {overrides: {...limits, ...input.overrides}};
       await check(openPlan({...input, ...outgrown}, today)).then(
         (count) => {
           statements += count;

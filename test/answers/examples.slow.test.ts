@@ -92,7 +92,9 @@ describe("a hospital's six hosts", () => {
 });
 
 describe("an approved plan on four servers", async () => {
-  const plan = openPlan({clusters: 260, hosts: "new", sizedFor: "first-order"}, TODAY);
+  // With NKP's own load, this fleet would get five smaller servers.
+  const unloaded = {tenants: {nkp: 0}, overrides: {"rule/node-pods": 110}};
+  const plan = openPlan({...unloaded, clusters: 260, hosts: "new", sizedFor: "first-order"}, TODAY);
   const saved = (await plan.run("plan --format json")).output;
   const approved = plan.change({approved: JSON.parse(saved).approval});
   const ahead = approved.change({clusters: 520, machines: 5_200});
@@ -115,7 +117,7 @@ describe("an approved plan on four servers", async () => {
   });
 
   test("lists that server in the table of servers, at the price of its parts", async () => {
-    // $4,000 + 32 cores × $85 + 256 GiB × $35 + 3.84 TB × $750. The 520 clusters pass the capacity of 530 in February.
+    // $4,000 + 32 cores × $85 + 256 GiB × $35 + 3.84 TB × $750. The 520 clusters pass the capacity of 528 in February.
     const {output} = await ahead.run("plan --format table");
     expect(output).toMatch(/^Server for growth +region-1 +servers +1 +\$18,560 +\$18,560 in February 2027$/m);
   });
@@ -172,7 +174,7 @@ describe("a hosting provider's control planes on Hetzner", () => {
   });
 
   test("are not the lowest-cost design if another costs slightly less", async () => {
-    const one = plan.resize(800).change(fixedMachineLimit);
+    const one = plan.resize(830).change(fixedMachineLimit);
     const two = one.change({minManagementClusters: 2});
     const saving = 1 - Number(one.forecast().money?.tco) / Number(two.forecast().money?.tco);
     expect(saving).toBeGreaterThan(0);
@@ -249,7 +251,7 @@ describe("a standby that is larger than the other management cluster in its regi
     {name: "us", share: 0.8}
   ];
   const fleet = {clusters: 800, regions, layout: "regional", failoverReserve: "standby"} as const;
-  const plan = openPlan({...fleet, sizedFor: "today"}, TODAY);
+  const plan = openPlan(fleet, TODAY);
   const countWorkers = ({bom}: OpenPlan) =>
     bom().ordered.bill.flatMap(({role, nodes}) => (role === "platform" ? nodes.plan : []));
 

@@ -56,7 +56,7 @@ const samples: Partial<Record<FieldKey, string>> = {
 };
 
 /** These inputs only name the plan, a file of prices or the columns of a list, so they have nothing to override. */
-const labels: readonly FieldKey[] = ["name", "ownBook", "fleetColumns", "fleetCells", "fleetSheets", "fleetEncoding"];
+const labels: readonly FieldKey[] = ["name", "ownBook", "fleetReading"];
 
 function listValues(key: FieldKey, {scenario}: OpenPlan): unknown[] {
   const field: FieldDefinition = scenarioFields[key];
@@ -100,6 +100,8 @@ test.each(["telco", "startup"] as const)("every input of the %s has an effect", 
     const store = new ScenarioStore(catalog, reference);
     // Only a fleet that outgrows one management cluster has a count to look ahead for.
     if (key === "lookahead") store.set({to: 40_000});
+    // Only a region that is managed from another has a round trip.
+    if (key === "maxRttMs") store.set({overrides: {"limit/nkp-clusters": 3_000}});
     const plan = store.value === reference ? unchanged : openPlan(store.value, today);
     if (explainWhySettingIsNotOffered(key, plan)) return true;
 

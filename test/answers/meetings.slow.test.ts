@@ -96,8 +96,8 @@ test("the baseline's order says if it lasts longer only with its own VMs", async
       TODAY
     );
   const order = await open(7.8).ask("baselineOrder");
-  expect(open(28).forecast().money?.later).toBeGreaterThan(0);
-  expect((await open(28).ask("orderVerdict", order)).cover).toMatch(/until \w+ 2029 if you keep its VM sizes\.$/);
+  expect(open(24).forecast().money?.later).toBeGreaterThan(0);
+  expect((await open(24).ask("orderVerdict", order)).cover).toMatch(/until \w+ 2029 if you keep its VM sizes\.$/);
   expect((await open(7.8).ask("orderVerdict", order)).cover).toMatch(/through February 2030\.$/);
 });
 

@@ -36,8 +36,14 @@ async function findHeadlineRemedy(plan: OpenPlan) {
   return risk && (risk.remedy ?? findRemedy(risk.id, (await plan.ask("options", "short")).rows, plan.catalog));
 }
 
+/** The telco on one management cluster. At NKP's limit of 1,200 clusters, each of its regions would get its own. */
+function drawCentralizedTelco(): AgreementCase {
+  const telco = referenceCases.telco();
+  return {...telco, input: {...telco.input, overrides: {...telco.input.overrides, "limit/nkp-clusters": 3_000}}};
+}
+
 describe.each([
-  ["telco", referenceCases.telco, "Losing Madrid leaves Milan unmanaged for 3 months."],
+  ["telco", drawCentralizedTelco, "Losing Madrid leaves Milan unmanaged for 3 months."],
   ["SaaS company", riskyCases.saas, "Sydney is too far to manage from Frankfurt."],
   ["university", riskyCases.university, "Your hosts are full if their other load rises from 60% to"]
 ])("the biggest risk of the %s", (_, draw, title) => {
@@ -134,7 +140,7 @@ describe("the CSV files", () => {
   });
 
   test.each([
-    [referenceCases.telco, /^\d+ new servers in Madrid \(\d+ cores/],
+    [drawCentralizedTelco, /^\d+ new servers in Madrid \(\d+ cores/],
     [riskyCases.saas, /^AWS eu-central-1$/],
     [riskyCases.university, /^Existing hosts$/]
   ])("say what the node pools run on: %#", async (draw, expected) => {

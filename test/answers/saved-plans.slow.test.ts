@@ -5,7 +5,8 @@ import {describe, expect, test} from "vitest";
 import * as library from "../../src/library.js";
 import {commandOutput} from "../support/cli-files.js";
 
-const TARGET = "--clusters 600 --provider vsphere --to 1500 --target-date 2029-12 --set tested/machine=20000";
+const TARGET =
+  "--clusters 600 --provider vsphere --to 1500 --target-date 2029-12 --set tested/machine=20000 --lookahead first-period";
 
 async function countClusters(flags: string, saved = ""): Promise<number> {
   const output = await commandOutput(`plan ${flags} --today 2027-09-01 --format table`, {"saved.json": saved});

@@ -167,7 +167,9 @@ describe("a sentence beside the BOM", () => {
   });
 
   test("prices an option in amounts that add up, in the display currency", () => {
-    const input = {...serverCases.retailer().input, seriesEstimate: "openshift" as const, currency: {EUR: 0.9}};
+    // At this growth, dedicated etcd brings a later server forward, so the price has all four amounts.
+    const settings = {growthPercent: 15, seriesEstimate: "openshift", currency: {EUR: 0.9}} as const;
+    const input = {...serverCases.retailer().input, ...settings};
     const {price} = priceOffer(input, {etcdNodes: "own"}, onprem, TODAY);
     const [upfront = 0, monthly = 0, tco = 0, later = 0] = Array.from(
       price.matchAll(/([+−])€([\d,]+)/g),

@@ -11,10 +11,17 @@ import {LIGHT_NKP} from "../support/nkp.js";
 import {referenceCases, saasPlan} from "./cases.js";
 import {type OpenPlan, openPlan} from "./user.js";
 
-// Which what-ifs are free depends on the room that is left on the servers, so the size of NKP is held still.
+// Which what-ifs are free depends on the room that is left on the servers, so NKP and the alerts are held still.
 // With a license price of 0, servers are chosen by the TCO that is shown.
 const {input: telco, today} = referenceCases.telco();
-const input = {...telco, ...LIGHT_NKP, prices: {...telco.prices, "onprem/licence-usd-per-core": 0}};
+const overrides = {
+  ...LIGHT_NKP.overrides,
+  "rule/alert-metrics": 0,
+  "limit/nkp-clusters": 3_619,
+  "writes/nkp/writesPerSecond": 0,
+  "writes/nkp/writesPerClusterHour": 0
+};
+const input = {...telco, ...LIGHT_NKP, overrides, prices: {...telco.prices, "onprem/licence-usd-per-core": 0}};
 const baseline = openPlan(input, today);
 const change = (changes: ScenarioInput) => openPlan(new ScenarioStore(catalog, input).preview(changes) ?? {}, today);
 const getTco = (plan: OpenPlan) => Math.round(Number(plan.forecast().money?.tco));
@@ -30,7 +37,7 @@ describe.each<[name: string, changes: ScenarioInput, clusters: number, costs: nu
   ["13 months of metrics", {objectRetentionDays: 396}, 1_540, 0, /^Object storage grows by only/],
   ["a third region", {regions}, 1_540, 0, /^Paris gets no management cluster/],
   ["dedicated etcd", {etcdNodes: "own"}, 1_540, 0, /^3 more VMs cost nothing/],
-  ["10% more clusters", {clusters: 1_034}, 1_544, 0, /^\d more VMs? costs? nothing/],
+  ["20% more clusters", {clusters: 1_128}, 1_548, 0, /^\d more VMs? costs? nothing/],
   ["a rollout that slips a year", {targetDate: "2029-12-01"}, 1_540, 0, /^\d fewer VMs? saves? nothing/],
   ["30% headroom", {headroomPercent: 30}, 1_540, 0, /^\d more VMs? costs? nothing/],
   ["no Thanos", {centraliseMetrics: false}, 1_540, -1, /^The first order has/],

@@ -1,21 +1,21 @@
 60 clusters on own hosts:
   plan:
-    - "60 clusters and 1,200 machines need one management cluster: 9 VMs, 60 vCPU, 240 GiB RAM. The hardware is sized for growth to 72 clusters and 1,440 machines. Well within all limits. Closest limit: 1,440 Machine objects vs. a tested maximum of 26,000."
+    - "60 clusters and 1,200 machines need one management cluster: 9 VMs, 60 vCPU, 240 GiB RAM. The hardware is sized for growth to 72 clusters and 1,440 machines. Well within all limits. Closest limit: 72 clusters per management cluster vs. an estimated NKP maximum of 1,200."
     - This plan costs $105/month on-premises. Licenses are not included. 1 price is overridden.
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
     - Control plane mc1,region-1,share of existing hosts,Share of existing hosts,0.132625,host-month,802.472866,106.43,0.00,,,undated,high,own
-    - Platform workers mc1,region-1,share of existing hosts,Share of existing hosts,0.3231,host-month,802.472866,259.28,0.00,,,undated,high,own
-    - Total,,,"""Cost a month"" shows the amortized monthly cost, which includes depreciation of existing hosts. Do not add it to the upfront or monthly payments.",,,,365.71,0.00,,,,,
+    - Platform workers mc1,region-1,share of existing hosts,Share of existing hosts,0.323011,host-month,802.472866,259.21,0.00,,,undated,high,own
+    - Total,,,"""Cost a month"" shows the amortized monthly cost, which includes depreciation of existing hosts. Do not add it to the upfront or monthly payments.",,,,365.64,0.00,,,,,
   memo:
     title: Decision memo
     date: 2026-11-22
     obstacle: ""
-    summary: "Selected design: one management cluster on Nutanix, with a 3-year TCO of $14,203 before licenses. Today's fleet is 60 workload clusters with 1,200 machines."
+    summary: "Selected design: one management cluster on Nutanix, with a 3-year TCO of $14,200 before licenses. Today's fleet is 60 workload clusters with 1,200 machines."
     workloadLicensesUsd: 0
     actions:
       - "Now: Reserve 60 vCPU, 240 GiB RAM and 1,200 GiB of disk (covers growth to December 2027). Sized for 72 clusters"
-      - "By September 2027: Reserve 1 more VM with 8 vCPU, 32 GiB RAM and 150 GiB of disk. Platform worker CPU runs out in April 2028, at 76 workload clusters. That is within the purchase period that starts in December 2027. This order is sized for growth to 86 clusters (December 2028)"
+      - "By September 2027: Reserve 1 more VM with 8 vCPU, 32 GiB RAM and 150 GiB of disk. Platform worker CPU runs out in April 2028, at 75 workload clusters. That is within the purchase period that starts in December 2027. This order is sized for growth to 86 clusters (December 2028)"
       - "By December 2028: Confirm that each etcd disk sustains 1,200 IOPS, 500 sequential IOPS and 100 MB/s. The targets are higher for the 104 workload clusters of that purchase period"
     warnings: []
     missesRequirements: false
@@ -24,17 +24,17 @@
     failover:
       layout: multi
       survive: management-cluster
-    decision: "Approve $14,203 through December 2029 for one management cluster on Nutanix without failover capacity, and reserve 60 vCPU, 240 GiB RAM and 1,200 GiB of disk (covers growth to December 2027). Payments are $4,089 of that amount, and the rest is depreciation of existing hosts. Growth requires another step by September 2027: reserve 1 more VM with 8 vCPU, 32 GiB RAM and 150 GiB of disk."
+    decision: "Approve $14,200 through December 2029 for one management cluster on Nutanix without failover capacity, and reserve 60 vCPU, 240 GiB RAM and 1,200 GiB of disk (covers growth to December 2027). Payments are $4,088 of that amount, and the rest is depreciation of existing hosts. Growth requires another step by September 2027: reserve 1 more VM with 8 vCPU, 32 GiB RAM and 150 GiB of disk."
     guideGap: For today's fleet, the unofficial NKP scaling guide gives 136 vCPU against Headroom's 60, because it uses fixed node sizes per scale tier instead of the estimated load.
     excludedCosts:
       - $37/month, amortized, for Prism Central VMs.
       - "Not estimated: workload clusters, licenses, software support and staff."
     risks:
-      - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 83 min). With “Several with failover” (+$106/month; +$14,202 in 3-year TCO, including growth), the others take over in about 37 min without new hardware."
+      - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 1.5 h). With “Several with failover” (+$106/month; +$14,200 in 3-year TCO, including growth), the others take over in about 41 min without new hardware."
     openIssues:
       - Reserve surge capacity for 144 machines on your workload hosts. A controller upgrade on mc1 can roll all of its clusters at once.
-      - CAPX v1.9 requires Prism Central 7.5 and Prism Element 7.5 or later.
-      - Upgrade CAPX v1.9 to a newer release before you install Cluster API v1.16 (expected in April 2027). Cluster API v1.16 drops the v1beta1 contract, which CAPX v1.9 implements.
+      - CAPX v1.10 requires Prism Central 7.5 and Prism Element 7.5 or later.
+      - Upgrade CAPX v1.10 to a newer release before you install Cluster API v1.16 (expected in April 2027). Cluster API v1.16 drops the v1beta1 contract, which CAPX v1.10 implements.
       - 1 price differs from the price book.
       - "All excluded costs: workload clusters; Prism Central VMs; backups; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage API charges for Thanos queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; storage for container images and repositories."
     assumptions:
@@ -208,36 +208,36 @@
     prices:
       - "Price book: on-premises, with Headroom's default prices. Price dates: undated."
       - "Price overrides: Server with two 48-core CPUs: $30,000."
-    alternative: Single costs $14,202 less than Several with failover. Several with failover survives the loss of a management cluster.
+    alternative: Single costs $14,200 less than Several with failover. Several with failover survives the loss of a management cluster.
   sheet:
     - Section,Item,Unit,Single,Several with failover
     - Summary,Description,,,
     - Summary,Status,,This plan,
-    - Summary,3-year TCO,USD,14203,28405
+    - Summary,3-year TCO,USD,14200,28400
     - "Summary,3-year TCO: note,,Excludes licenses,Excludes licenses"
-    - Summary,TCO change from this plan,USD,0,14202
+    - Summary,TCO change from this plan,USD,0,14200
     - Summary,Hardware,,"9 VMs, 60 vCPU","18 VMs, 120 vCPU"
-    - Summary,If a management cluster fails,,100% unmanaged. Restored from a backup in 83 min,Fails over. The others take over in 37 min
+    - Summary,If a management cluster fails,,100% unmanaged. Restored from a backup in 1.5 h,Fails over. The others take over in 41 min
     - 3-year TCO by tier,Control plane,USD,3832,7663
-    - 3-year TCO by tier,Platform workers,USD,10371,20742
+    - 3-year TCO by tier,Platform workers,USD,10368,20737
     - Payments,Monthly,USD,105,211
     - Payments,"Cash, Dec 2026",USD,105,211
-    - Payments,"Cash, 2027",USD,1276,2552
-    - Payments,"Cash, 2028",USD,1413,2825
+    - Payments,"Cash, 2027",USD,1276,2551
+    - Payments,"Cash, 2028",USD,1412,2825
     - Payments,"Cash, Jan–Nov 2029",USD,1295,2590
-    - Payments,Depreciation (not cash),USD,10114,20227
+    - Payments,Depreciation (not cash),USD,10112,20223
     - Hardware,Management clusters,,1,2
     - Hardware,vCPU,,60,120
     - Hardware,RAM (GiB),,240,480
     - Hardware,Disk (GiB),,1200,2400
-    - Runway,Can manage,,"1,300 clusters","1,300 clusters"
+    - Runway,Can manage,,"1,200 clusters","1,200 clusters"
     - Runway,Next management cluster,,After December 2029,After December 2029
     - Requirements and risks,Meets the requirements,,Yes,Yes
     - Requirements and risks,Blast radius,,100% of the fleet,50% of the fleet
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, management continues with a shortfall of 8 vCPU at full load.
     - No outage, but a shortfall of 8 vCPU at full load
-    - 72 clusters unmanaged, RTO 83 min; restore from backup
+    - 72 clusters unmanaged, RTO 1.5 h; restore from backup
     - 72 clusters down; restore from backup
   layouts:
     - 1 management cluster manages 60 workload clusters
@@ -245,13 +245,13 @@
   steps:
     - "3 control plane nodes (at least 4 vCPU and 16 GiB each) and 6 workers. Total: 9 nodes, 60 vCPU and 240 GiB RAM."
     - Use SSD storage with 500 IOPS and a WAL fsync p99 below 10 ms.
-    - Set the quota to 8 GiB. The expected database size is 191.1 MB. You do not need to configure auto-compaction, because the API server compacts etcd every 5 minutes.
+    - Set the quota to 8 GiB. The expected database size is 227.22 MB. You do not need to configure auto-compaction, because the API server compacts etcd every 5 minutes.
     - Your Prism Central instances must support 1,440 VMs in total. The BOM lists their sizes.
-    - "The plan needs these core controller settings: 100 QPS, and a concurrency of 10 for clusters and 10 for machines. The NKP installer does not set the flags that Cluster API v1.12 needs. If you raise QPS, keep burst at twice the QPS. Lengthen the sync period if a controller cannot catch up within it. Add resource requests and limits, because the upstream manifests define none."
+    - "The plan needs these core controller settings: 100 QPS, and a concurrency of 10 for clusters and 10 for machines. The generated files set any flags that Cluster API v1.12 needs. If you raise QPS, keep burst at twice the QPS. Lengthen the sync period if a controller cannot catch up within it. Add resource requests and limits, because the upstream manifests define none."
     - CAPX fails to start if it is given an unknown flag. Its only concurrency flag is --max-concurrent-reconciles.
     - Create 10 at a time, with a 300 s pause between batches, until you have 72 clusters. This takes 8 batches.
     - "Pause and investigate if any of these thresholds is exceeded: etcd database size of 6 GiB, reconcile p99 of 30 s, mutating request p99 of 1,000 ms, or queue depth of 50."
-    - Record the scale reached, the time taken and the resource that came closest to its limit. At full scale, the plan expects that resource to be at 5.5% of its limit.
+    - Record the scale reached, the time taken and the resource that came closest to its limit. At full scale, the plan expects that resource to be at 6% of its limit.
     - Run clusterctl move on one namespace at a time. Large namespaces take longer, because clusterctl is capped at 20 QPS (500 QPS in v1.13.4 and later).
     - Manage your 72 clusters with Flux or Argo CD.
     - Use PagerDuty, Opsgenie or a similar service. Page for critical alerts, but not for warnings.
@@ -273,7 +273,7 @@
     - Below 80% of the CPU limit, if a limit is set.
     - Below 80% of the memory limit.
     - No containers are OOMKilled.
-    - Below 6 GiB (75% of the quota). The expected size is 191.1 MB.
+    - Below 6 GiB (75% of the quota). The expected size is 227.22 MB.
     - Below 10 ms. The NKP scaling guide's 25 ms is too high for fsync; it is etcd's target for backend commits.
     - No more than 3 leader changes in 10 minutes.
     - The output of etcdctl alarm list is empty.
@@ -282,7 +282,7 @@
     - Below 5 min. This plan assumes 60 s.
     - Utilization is below 80%.
     - The plan is for 72 clusters and 1,440 machines.
-    - "Expected bottleneck: Objects per resource type."
+    - "Expected bottleneck: Workload clusters per NKP management cluster."
     - Export them before the 15-day retention period ends.
     - Update this plan with the measured counts.
     - The Limits page shows the next bottleneck.
@@ -308,8 +308,8 @@
   workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 700 clusters in two regions of AWS:
   plan:
-    - "The plan for 700 clusters and 14,000 machines has 2 management clusters in 2 regions: 10 × m6a.2xlarge and 6 × m6a.xlarge, totaling 104 vCPU and 416 GiB RAM. The hardware is sized for growth to 767 clusters and 15,340 machines. Well within all limits. Closest limit: 7,680 Machine objects vs. a tested maximum of 26,000."
-    - This plan costs $3,943/month on AWS. Licenses are not included. Instances run in us-east-1 and eu-west-1 (on demand).
+    - "The plan for 700 clusters and 14,000 machines has 2 management clusters in 2 regions: 8 × m6a.2xlarge and 6 × m6a.xlarge, totaling 88 vCPU and 352 GiB RAM. The hardware is sized for growth to 767 clusters and 15,340 machines. Well within all limits. Closest limit: 7,680 Machine objects vs. a maximum of 26,000 tested with one served API version."
+    - This plan costs $3,347/month on AWS. Licenses are not included. Instances run in us-east-1 and eu-west-1 (on demand).
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
     - Control plane mc1,us-east-1,compute,3 × m6a.xlarge,2190,h,0.1728,378.43,0.00,,us-east-1,2026-07-20,high,karpenter-aws
@@ -317,43 +317,43 @@
     - Control plane mc1,us-east-1,load balancers and gateways,"network, load-balancer",730,h,0.0225,16.43,0.00,,us-east-1,2024-07-01,medium,infracost
     - Control plane mc1,us-east-1,load balancers and gateways,"network, nat-gateway",2190,h,0.045,98.55,0.00,,us-east-1,2024-07-01,medium,infracost
     - Control plane mc1,us-east-1,load balancers and gateways,"network, public-address",2190,h,0.005,10.95,0.00,,us-east-1,undated,medium,infracost
-    - Platform workers mc1,us-east-1,compute,5 × m6a.2xlarge,3650,h,0.3456,1261.44,0.00,,us-east-1,2026-07-20,high,karpenter-aws
-    - Platform workers mc1,us-east-1,block storage,"gp3, capacity",640,GiB-month,0.08,51.20,0.00,,us-east-1,2026-05-13,medium,netflix-capacity
+    - Platform workers mc1,us-east-1,compute,4 × m6a.2xlarge,2920,h,0.3456,1009.15,0.00,,us-east-1,2026-07-20,high,karpenter-aws
+    - Platform workers mc1,us-east-1,block storage,"gp3, capacity",400,GiB-month,0.08,32.00,0.00,,us-east-1,2026-05-13,medium,netflix-capacity
     - Control plane mc2,eu-west-1,compute,3 × m6a.xlarge,2190,h,0.1926,421.79,0.00,,eu-west-1,2024-08-09,medium,coroot-pricing
     - Control plane mc2,eu-west-1,block storage,"gp3, capacity",300,GiB-month,0.089167,26.75,0.00,,eu-west-1,2026-05-13,low,headroom
     - Control plane mc2,eu-west-1,load balancers and gateways,"network, load-balancer",730,h,0.0225,16.43,0.00,,eu-west-1,2024-07-01,medium,infracost
     - Control plane mc2,eu-west-1,load balancers and gateways,"network, nat-gateway",2190,h,0.048,105.12,0.00,,eu-west-1,2026,medium,price-secondary
     - Control plane mc2,eu-west-1,load balancers and gateways,"network, public-address",2190,h,0.005,10.95,0.00,,eu-west-1,undated,medium,infracost
-    - Platform workers mc2,eu-west-1,compute,5 × m6a.2xlarge,3650,h,0.3852,1405.98,0.00,,eu-west-1,2024-08-09,medium,coroot-pricing
-    - Platform workers mc2,eu-west-1,block storage,"gp3, capacity",640,GiB-month,0.089167,57.07,0.00,,eu-west-1,2026-05-13,low,headroom
-    - 'data transfer,us-east-1,data transfer,"transfer, zone: etcd replication (us-east-1)",1328.809578,GiB,0.01,13.29,0.00,,us-east-1,2024-09-25,medium,infracost'
-    - 'data transfer,us-east-1,data transfer,"transfer, zone: cross-zone scrapes (us-east-1)",1587.349141,GiB,0.01,15.87,0.00,,us-east-1,2024-09-25,medium,infracost'
-    - 'data transfer,eu-west-1,data transfer,"transfer, zone: etcd replication (eu-west-1)",1325.675593,GiB,0.01,13.26,0.00,,eu-west-1,2024-09-25,medium,infracost'
-    - 'data transfer,eu-west-1,data transfer,"transfer, zone: cross-zone scrapes (eu-west-1)",1583.510977,GiB,0.01,15.84,0.00,,eu-west-1,2024-09-25,medium,infracost'
-    - Total,,,,,,,3943.35,0.00,,,,,
+    - Platform workers mc2,eu-west-1,compute,4 × m6a.2xlarge,2920,h,0.3852,1124.78,0.00,,eu-west-1,2024-08-09,medium,coroot-pricing
+    - Platform workers mc2,eu-west-1,block storage,"gp3, capacity",400,GiB-month,0.089167,35.67,0.00,,eu-west-1,2026-05-13,low,headroom
+    - 'data transfer,us-east-1,data transfer,"transfer, zone: etcd replication (us-east-1)",1440.24015,GiB,0.01,14.40,0.00,,us-east-1,2024-09-25,medium,infracost'
+    - 'data transfer,us-east-1,data transfer,"transfer, zone: cross-zone scrapes (us-east-1)",349.627866,GiB,0.01,3.50,0.00,,us-east-1,2024-09-25,medium,infracost'
+    - 'data transfer,eu-west-1,data transfer,"transfer, zone: etcd replication (eu-west-1)",1437.106166,GiB,0.01,14.37,0.00,,eu-west-1,2024-09-25,medium,infracost'
+    - 'data transfer,eu-west-1,data transfer,"transfer, zone: cross-zone scrapes (eu-west-1)",349.012934,GiB,0.01,3.49,0.00,,eu-west-1,2024-09-25,medium,infracost'
+    - Total,,,,,,,3346.76,0.00,,,,,
   memo:
     title: Decision memo
     date: 2026-11-22
     obstacle: ""
-    summary: "Selected design: 2 management clusters in 2 regions on AWS (on demand), with a 3-year TCO of $173,151. Today's fleet is 700 workload clusters with 14,000 machines in 2 regions."
+    summary: "Selected design: 2 management clusters in 2 regions on AWS (on demand), with a 3-year TCO of $164,585. Today's fleet is 700 workload clusters with 14,000 machines in 2 regions."
     workloadLicensesUsd: 0
     actions:
-      - "Now: Launch 6 × m6a.xlarge and 10 × m6a.2xlarge. This covers the 767 clusters of the first purchase period"
+      - "Now: Launch 6 × m6a.xlarge and 8 × m6a.2xlarge. This covers the 767 clusters of the first purchase period"
       - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,612 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Repeat the regional requests in every other region. Workers are assumed to have 8 vCPU. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
-      - "By June 2027: Order 6 × m6a.2xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in September 2027, at 792 workload clusters. That is within the purchase period that starts in June 2027. This order is sized for growth to 840 clusters (December 2027)"
-      - "By December 2028: Order 2 × m6a.2xlarge. Platform worker memory runs out in January 2029, at 1,018 workload clusters. This order is sized for growth to 1,104 clusters (June 2029)"
+      - "By June 2027: Order 2 × m6a.2xlarge, and 6 × m6a.2xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in September 2027, at 792 workload clusters. That is within the purchase period that starts in June 2027. This order is sized for growth to 840 clusters (December 2027)"
+      - "By June 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in July 2029, at 1,112 workload clusters. This order is sized for growth to 1,210 clusters (December 2029)"
     warnings: []
     missesRequirements: false
     warnsOfRisk: false
     remedies: []
     failover:
       survive: region
-    decision: Approve $173,151 through December 2029 for 2 management clusters in 2 regions on AWS (on demand) without failover capacity.
+    decision: Approve $164,585 through December 2029 for 2 management clusters in 2 regions on AWS (on demand) without failover capacity.
     guideGap: ""
     excludedCosts:
       - "Not estimated: workload clusters, licenses, software support and staff."
     risks:
-      - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (28 vCPU) to take over its workload clusters. With “Regional with failover” (+$2,042/month; +$75,178 in 3-year TCO, including growth), the others take over in about 68 min without new hardware, and also have the capacity for a lost region.
+      - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters. With “Regional with failover” (+$2,590/month; +$81,506 in 3-year TCO, including growth), the others take over in about 68 min without new hardware, and also have the capacity for a lost region.
     openIssues:
       - Provisioning concurrency is unknown for AWS. Creation and upgrade times assume 10 machines at a time.
       - Monitor Argo CD application controller and repo server memory as you add clusters. The BOM budgets 50 GiB for Argo CD per management cluster, and the high estimate is 300 GiB. The BOM counts each workload cluster's pods and CRDs, but other objects and repository size are not modeled.
@@ -534,33 +534,33 @@
             isDefault: true
     prices:
       - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices. Price dates: July 2024 to July 2026 (some sources give no date)."
-    alternative: Regional costs $51,204 more than Centralized. It manages every region locally and sends nothing over the WAN. Failover adds $75,178.
+    alternative: Regional costs $44,291 more than Centralized. It manages every region locally and sends nothing over the WAN. Failover adds $81,506.
   sheet:
     - Section,Item,Unit,Centralized,Regional,Regional with failover
     - Summary,Description,,,,
     - Summary,Status,,,This plan,
-    - Summary,3-year TCO,USD,121947,173151,248329
+    - Summary,3-year TCO,USD,120294,164585,246091
     - "Summary,3-year TCO: note,,Excludes licenses,Excludes licenses,Excludes licenses"
-    - Summary,TCO change from this plan,USD,-51204,0,75178
-    - Summary,Hardware,,"8 VMs, 64 vCPU","16 VMs, 104 vCPU","16 VMs, 128 vCPU"
+    - Summary,TCO change from this plan,USD,-44291,0,81506
+    - Summary,Hardware,,"8 VMs, 64 vCPU","14 VMs, 88 vCPU","16 VMs, 128 vCPU"
     - Summary,Peak WAN traffic,Mbit/s,124,0,0
     - Summary,Worst round trip,,89 ms,Local,Local
     - Summary,If us-east-1 fails,,Management stops. Restored in 2.5 h,Others stay managed,Fails over
     - 3-year TCO by tier,Control plane,USD,40970,63945,86470
-    - 3-year TCO by tier,Platform workers,USD,75152,106587,159241
-    - 3-year TCO by tier,Transfer and other costs,USD,5825,2619,2618
-    - Amortized monthly cost by region,us-east-1,USD,2802,1841,2803
-    - Amortized monthly cost by region,eu-west-1,USD,0,2044,3124
-    - Amortized monthly cost by region,Data transfer,USD,128,58,58
-    - Payments,Monthly,USD,2930,3943,5985
-    - Payments,"Cash, Dec 2026",USD,2925,3941,5982
-    - Payments,"Cash, 2027",USD,35605,52963,72593
-    - Payments,"Cash, 2028",USD,42429,57655,86547
-    - Payments,"Cash, Jan–Nov 2029",USD,40988,58592,83207
+    - 3-year TCO by tier,Platform workers,USD,74590,99072,158053
+    - 3-year TCO by tier,Transfer and other costs,USD,4734,1568,1568
+    - Amortized monthly cost by region,us-east-1,USD,2791,1570,2790
+    - Amortized monthly cost by region,eu-west-1,USD,0,1741,3111
+    - Amortized monthly cost by region,Data transfer,USD,104,36,36
+    - Payments,Monthly,USD,2895,3347,5937
+    - Payments,"Cash, Dec 2026",USD,2890,3345,5935
+    - Payments,"Cash, 2027",USD,35159,49638,72000
+    - Payments,"Cash, 2028",USD,41869,56464,85784
+    - Payments,"Cash, Jan–Nov 2029",USD,40376,55138,82372
     - Hardware,Management clusters,,1,2,2
-    - Hardware,vCPU,,64,104,128
-    - Hardware,RAM (GiB),,416,416,832
-    - Hardware,Disk (GiB),,1000,1880,2000
+    - Hardware,vCPU,,64,88,128
+    - Hardware,RAM (GiB),,416,352,832
+    - Hardware,Disk (GiB),,850,1400,1700
     - Runway,Can manage,,"1,300 clusters","2,600 clusters","1,300 clusters"
     - Runway,Next management cluster,,After December 2029,After December 2029,After December 2029
     - Requirements and risks,Meets the requirements,,Yes,Yes,Yes
@@ -648,8 +648,8 @@
     - Hosted control planes mc1,region-1,block storage,"premium-ssd-v2, capacity",14040,GiB-month,0.08,1123.20,0.00,,eastus2,undated,low,headroom
     - Hosted control planes mc1,region-1,block storage,"standard-ssd-e10, disk",78,disk-month,9.6,748.80,0.00,,eastus2,2026,high,azure-finops
     - Hosted control planes mc1,region-1,load balancers and gateways,"network, load-balancer",119720,h,0.025,2993.00,0.00,,eastus2,undated,low,price-secondary
-    - 'data transfer,region-1,data transfer,"transfer, zone: etcd replication (region-1)",318.015411,GiB,0,0.00,0.00,,eastus2,2023-08,medium,azure-bandwidth'
-    - 'data transfer,region-1,data transfer,"transfer, zone: cross-zone scrapes (region-1)",178.728852,GiB,0,0.00,0.00,,eastus2,2023-08,medium,azure-bandwidth'
+    - 'data transfer,region-1,data transfer,"transfer, zone: etcd replication (region-1)",373.830708,GiB,0,0.00,0.00,,eastus2,2023-08,medium,azure-bandwidth'
+    - 'data transfer,region-1,data transfer,"transfer, zone: cross-zone scrapes (region-1)",81.258804,GiB,0,0.00,0.00,,eastus2,2023-08,medium,azure-bandwidth'
     - Total,,,,,,,50332.23,0.00,,,,,
   memo:
     title: Decision memo

@@ -15,7 +15,7 @@ describe("headroom config", () => {
     const write: CliEnvironment["write"] = (...call) => void calls.push(call);
     const flags = "--clusters 300 --sized-for today --etcd-version v3.5 --force";
     const {output, over} = await headroom(`config --out here ${flags}`, {write});
-    const context = pricedContextFor({clusters: 300, sizedFor: "today"}, {etcd: "v3.5", provider: "v1.9"});
+    const context = pricedContextFor({clusters: 300, sizedFor: "today"}, {etcd: "v3.5", provider: "v1.10"});
     const files = generateConfigFiles(context);
     const [readme, ...rest] = files;
     expect(calls).toEqual([["here", [readme, expect.objectContaining({path: "values.sh"}), ...rest], true]]);

@@ -32,11 +32,11 @@ describe("headroom designs", () => {
 });
 
 describe("--fail-on requirements", () => {
-  const growing = "--clusters 100 --to 900 --by 2028-12 --rto-minutes 90 --fail-on requirements";
+  const growing = "--clusters 100 --to 900 --by 2028-12 --rto-minutes 150 --fail-on requirements";
 
   test.each(["plan", "grow"])("checks every month in %s", async (command) => {
     expect((await commandLine(`${command} ${growing}`)).over).toMatch(
-      /^check failed: rto-minutes: misses the RTO of 90 min from \w+ 202\d/
+      /^check failed: rto-minutes: misses the RTO of 150 min from \w+ 202\d/
     );
   });
 

@@ -80,9 +80,9 @@ describe("the library", () => {
     expect(bomCsv(scenario, {today})).toBe(await commandOutput("bom fleet.csv --format csv", texts));
   });
 
-  test("asks the same question, and takes its answer", () => {
+  test("leaves the same rows open, and takes their answer", () => {
     const text = "Region,Clusters,Nodes\nx,2,10\ny,3,20";
-    expect(() => parseFleet(text)).toThrow("5 clusters and 30 machines");
+    expect(() => parseFleet(text)).toThrow("per cluster or for the whole row");
     expect(plan(parseFleet(text, {columns: {Nodes: "machinesInRow"}}).scenario).scenario.machines).toBe(30);
     expect(() => parseFleet(list, {columns: {Nods: "workers"}})).toThrow("must use the list's headings");
   });

@@ -381,8 +381,11 @@ describe("end-to-end deployment", {retry: 0, timeout: 1_200_000}, () => {
       context.skip(!hasProviderSource(name), CAPH_MISSING);
       const cluster = management;
       if (!cluster) throw new Error("no cluster");
+      // The stub installs neither CAPX nor NKP's applications, so its fleet is too small to tune them.
       const input =
-        name === "nkp" ? ({provider: "nutanix", platform: name} as const) : {provider: name, ...EXTRA_SETTINGS[name]};
+        name === "nkp"
+          ? ({provider: "nutanix", platform: name, machines: 240} as const)
+          : {provider: name, ...EXTRA_SETTINGS[name]};
       const fleet = createFleet(name, input);
       const stopped = createFleet(`${name}-stopped`, input);
       const nodeRequirements = [

@@ -34,6 +34,7 @@ const fleetsByProvider = providers.map((provider): [InfrastructureProviderId, re
 });
 const largeFleets: readonly Fleet[] = [
   [{clusters: 1_800, machines: 45_000, layout: "multi", managementClusters: 3}],
+  [{clusters: 400, centraliseMetrics: true}], // This fleet runs Thanos Receive beside NKP's Prometheus.
   [{clusters: 900, basis: "guide"}], // This fleet has dedicated etcd nodes.
   [
     {clusters: 15_000, machines: 300_000, managementClusters: 30},

@@ -40,7 +40,8 @@ type Parsed = any;
 
 function listObjectPods({kind, metadata, spec}: Parsed): GeneratedPod[] {
   if (kind === "Prometheus") return listReplicas("prometheus", spec, {"operator.prometheus.io/name": metadata.name});
-  if (kind === "ThanosRuler") return listReplicas("thanos-ruler", spec, {"app.kubernetes.io/name": "thanos-ruler"});
+  if (kind === "ThanosRuler")
+    return listReplicas(`thanos-ruler-${metadata.name}`, spec, {"app.kubernetes.io/name": "thanos-ruler"});
   // The Prometheus Operator requests 200 MiB for an Alertmanager by default.
   if (kind === "Alertmanager") return listReplicas("alertmanager", {resources: {requests: {memory: "200Mi"}}, ...spec});
   if (kind !== "Deployment" && kind !== "StatefulSet") return [];

@@ -1,6 +1,5 @@
 // Detects crashes and excessive resource use in input parsers.
 
-import {OpenQuestionError} from "../../src/importers/fleet/questions.js";
 import {CellError} from "../../src/importers/table/cell-numbers.js";
 import type {Reader} from "./readers.js";
 
@@ -25,8 +24,6 @@ export function findReaderFault({read}: Reader, text: string): string | undefine
 /** Returns whether an error is deliberate. Validation throws plain Errors or its own; others such as TypeError are bugs. */
 function isMessage(error: unknown): boolean {
   return (
-    error instanceof Error &&
-    [Error, CellError, OpenQuestionError].some((type) => error.constructor === type) &&
-    error.message !== ""
+    error instanceof Error && [Error, CellError].some((type) => error.constructor === type) && error.message !== ""
   );
 }

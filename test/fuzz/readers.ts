@@ -1,7 +1,6 @@
 // Lists the input parsers to fuzz, with valid sample inputs.
 
 import {readdirSync, readFileSync} from "node:fs";
-import {parseClusterList} from "../../src/importers/fleet/clusters.js";
 import {parseHostList} from "../../src/importers/hosts/hosts.js";
 import {parseVmSizeList} from "../../src/importers/hosts/vm-sizes.js";
 import {parseMilestoneList} from "../../src/importers/milestones/milestones.js";
@@ -18,6 +17,7 @@ import {parseKubernetesObjectLists, sumKubernetesObjectsByKind} from "../../src/
 import {parsePrometheusResults} from "../../src/operations/health-check/prometheus.js";
 import {concurrentJob, fioFile, fioJob} from "../operations/health-check/fio-results.js";
 import {healthyResponses} from "../operations/health-check/prometheus-responses.js";
+import {parseClusterList} from "../support/cluster-list.js";
 import {newest, tables} from "../support/config-context.js";
 import {catalog, operations, priceBook, verify} from "../support/library.js";
 

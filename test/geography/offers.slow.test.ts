@@ -40,8 +40,8 @@ test("another home saves a hub", () => {
 
 test("another assignment relieves a hub that is just over a step", () => {
   const fleet: ScenarioInput = {
-    clusters: 1_168,
-    machines: 14_016,
+    clusters: 1_090,
+    machines: 13_080,
     provider: "vsphere",
     hosts: "new",
     sizedFor: "first-order",

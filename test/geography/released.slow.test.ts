@@ -149,22 +149,40 @@ describe.each(laterPlans)("a plan from release $release: $flags", (saved) => {
 });
 
 describe("plan JSON from release 0.12.0", () => {
+  // Corrected results apply to stored plans. These are the nodes, vCPU and GiB that they add to each file.
+  const corrections = [
+    {"--scenario": [0, 0, 0], "--approved": [0, 0, 0]},
+    // The standard alerts add Observability nodes of 8 × 64, and standby controllers add workers of 8 × 64 and 8 × 32.
+    // A proposal chooses its servers again, and 7 of 48 cores now cost less than those of 24. An approval keeps its 13.
+    {"--scenario": [4, 4 * 8, 3 * 64 + 32], "--approved": [3, 3 * 8, 3 * 64], proposedServers: 7},
+    // After a failover, NKP's own load doubles six control plane nodes of 4 × 16.
+    {"--scenario": [0, 6 * 4, 6 * 16], "--approved": [0, 6 * 4, 6 * 16]}
+  ];
+
   test.each(readLines("plans-0.12.0").map((text, index) => ({text, index})))(
-    "opens with its management clusters and its hardware: file $index",
-    async ({text}) => {
-      const {management, summary}: {management: Plan["management"]; summary: Record<string, number>} = JSON.parse(text);
+    "opens with its management clusters and its corrected hardware: file $index",
+    async ({text, index}) => {
+      type Summary = Record<"managementClusters" | "nodes" | "vcpu" | "memoryGiB" | "servers", number>;
+      const {management, summary}: {management: Plan["management"]; summary: Summary} = JSON.parse(text);
       const {managementClusters, nodes, vcpu, memoryGiB, servers} = summary;
       expect(listRegions(parseScenarioFile(text, catalog)).map(([name, count]) => [name, count])).toEqual(
         listRegionsAcrossEnvironments(management).map((region) => [region.name, region.managementClusters])
       );
 
-      for (const flag of ["--scenario", "--approved"]) {
+      for (const flag of ["--scenario", "--approved"] as const) {
         const {output} = await commandLine(
           `plan ${flag} plan.json --format json`,
           {"plan.json": text},
           {today: "2027-01-05"}
         );
-        expect(JSON.parse(output).summary, flag).toMatchObject({managementClusters, nodes, vcpu, memoryGiB, servers});
+        const [moreNodes = 0, moreVcpu = 0, moreGiB = 0] = corrections[index]?.[flag] ?? [];
+        expect(JSON.parse(output).summary, flag).toMatchObject({
+          managementClusters,
+          nodes: nodes + moreNodes,
+          vcpu: vcpu + moreVcpu,
+          memoryGiB: memoryGiB + moreGiB,
+          servers: (flag === "--scenario" && corrections[index]?.proposedServers) || servers
+        });
       }
     }
   );

@@ -27,7 +27,8 @@ test.each(["classes", "existing-hosts", "vm-sizes", "milestones", "price-file"])
     for (const name of readdirSync(LISTS)) {
       for (const mapping of listMappings((await importList(flag, `${LISTS}/${name}`)).said)) {
         const {said} = await followAdvice(flag, `${LISTS}/${name}`, "--columns", mapping);
-        expect.soft(said, `${name}: ${mapping}`).toMatch(/: total: |replace --price-file/);
+        // A fleet list can still have cells to settle, each with its own flag.
+        expect.soft(said, `${name}: ${mapping}`).toMatch(/: total: |replace --price-file|\(--cells /);
         followed++;
       }
     }
@@ -73,7 +74,11 @@ describe("suggested mappings", () => {
     ["existing-hosts", "Host,Cores,RAM,CPU load\na,32,512,41000", []],
     ["existing-hosts", "Host,Cores,RAM,Storage\na,32,512,2 x 1.92 TB", []],
     ["classes", "Name,Node RAM,Boxes\na,16,4", ["Boxes=machines", "Boxes=clusters"]],
-    ["classes", "Name,Workers,Ceph\na,4,1", ["Ceph=otherMachines"]],
+    [
+      "classes",
+      "Name,Workers,Ceph\na,4,1",
+      ["Ceph=otherMachines", "Workers=ignore,Ceph=machines", "Ceph=controlPlaneMachines", "Ceph=ignore"]
+    ],
     ["classes", "Name,Seen\na,5m", []]
   ])("for --%s %j are %j", async (flag, text, mappings) => {
     expect(listMappings((await importList(flag, text)).said)).toEqual(mappings);

@@ -54,7 +54,7 @@ describe("a worker count", () => {
     }
   );
 
-  test.each(["3-5 nodes", "3 x 4 nodes", "2x large per zone", "3 (+2 GPU)", "1 master + 3 workers", "m7i.2xlarge"])(
+  test.each(["3-5 nodes", "3 x 4 nodes", "2x large per zone", "3 (+2 GPU)", "m7i.2xlarge"])(
     "of %s is refused",
     async (cell) => {
       expect(await importWorkers(cell)).toEqual({said: expect.stringContaining("column Workers: ")});

@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
-import {parseClusterList} from "../../src/importers/fleet/clusters.js";
 import {exceedsYamlItemLimit} from "../../src/lib/common/text/yaml-size.js";
+import {parseClusterList} from "../support/cluster-list.js";
 import {operations} from "../support/library.js";
 
 const read = (text: string) =>

@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
-import {parseClusterList} from "../../src/importers/fleet/clusters.js";
 import {plan} from "../../src/lib/model/plan/plan.js";
+import {parseClusterList} from "../support/cluster-list.js";
 import {catalog, operations} from "../support/library.js";
 
 function importRegions(rows: string) {

@@ -1,13 +1,13 @@
 import {sum} from "d3-array";
 import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {parseClusterList} from "../../src/importers/fleet/clusters.js";
 import {scenarioFields} from "../../src/lib/inputs/scenario/fields.js";
 import {
   clusterProfileNumericFields,
   parseClusterProfiles,
   validateFieldValue
 } from "../../src/lib/inputs/scenario/parse.js";
+import {parseClusterList} from "../support/cluster-list.js";
 import {operations} from "../support/library.js";
 
 describe("cluster list import", () => {

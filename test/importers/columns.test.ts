@@ -90,7 +90,6 @@ describe("an ignored column", () => {
     ["existing-hosts", hosts("Nodes", "4"), "Nodes=hosts"],
     ["existing-hosts", hosts("Lifecycle", "Retired"), "Lifecycle=state"],
     ["classes", "Cluster,Workers,GPU nodes\na,4,2", "GPU nodes=otherMachines"],
-    ["classes", "Cluster,Workers,Qty\na,4,20", "Qty=clusters"],
     ["vm-sizes", "Name,vCPU,RAM,Price\na,4,16,$110", "Price=pricePerMonth"],
     ["vm-sizes", "Name,vCPU,RAM,Cost per hour\na,4,16,0.15", "Cost per hour=pricePerHour"],
     ["vm-sizes", "Name,vCPU,RAM,Linux monthly,Windows monthly\na,4,16,$110,$190", "Windows monthly=pricePerMonth"],

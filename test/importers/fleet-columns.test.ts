@@ -4,14 +4,11 @@ import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
 import {CAPI_LIST_CLUSTERS_COMMAND} from "../../src/importers/table/tool-formats.js";
 import {commandLine} from "../support/cli-files.js";
-import {FLEET_LISTS, importFleet} from "../support/fleet-lists.js";
+import {FLEET_LISTS, importFleet, listFlags, tryFlags} from "../support/fleet-lists.js";
 import {importList} from "../support/import-list.js";
 
 const finding = (name: string) => `${FLEET_LISTS}/findings/${name}`;
 const lines = (text: string) => text.replaceAll("|", "\n");
-const listAnswers = (said: string) =>
-  Array.from(said.matchAll(/: (\d[^:]*?) \((--\w+) "(.*?)"\)/g), ([, totals = "", ...flag]) => ({totals, flag}));
-
 describe("a count", () => {
   test.each([
     [finding("zero-column.csv"), 3, 27],
@@ -24,7 +21,6 @@ describe("a count", () => {
     [lines("Cluster,Nodes Q1 2026 (actual),Nodes Q3 2026 (actual)|a,2,4|b,3,9"), 2, 13],
     [lines("Cluster,Nodes|a,4 of 4 ready|b,8/9 ready"), 2, 13],
     [lines("Cluster,Nodes 2026,Nodes 2027 (plan)|a,4,8|b,9,12"), 2, 13],
-    [lines("Cluster,Masters,Workers now,GPU workers now,Workers 2028,GPU workers 2028|a,3,4,1,8,2"), 1, 7],
     [lines("Env,Nodes per cluster,New York clusters,Boston clusters|Prod,5,2,3"), 5, 25],
     [lines("clustername,workernodecount,controlplanenodes|a,4,1"), 1, 5],
     [lines("u_name,u_node_count,Masters|a,9,3"), 1, 9]
@@ -34,24 +30,15 @@ describe("a count", () => {
   });
 
   test.each([
-    [finding("worded-counts.csv"), ["3 clusters and 27 machines", "3 clusters and 26 machines"]],
-    [
-      lines('Name,Nodes|a,"healthy: 5, danger: 1, unknown: 0"|b,healthy: 7'),
-      ["2 clusters and 13 machines", "2 clusters and 12 machines"]
-    ],
-    [
-      lines("Cluster,Masters 2026,Workers 2026,Masters 2027,Workers 2027|a,1,4,3,8"),
-      ["1 cluster and 5 machines", "1 cluster and 11 machines"]
-    ],
-    [lines("Cluster,Nodes Jan,Nodes Feb|a,4,8"), ["1 cluster and 4 machines", "1 cluster and 8 machines"]],
-    [lines("Cluster,Nodes (2026),Nodes (2027)|a,4,8"), ["1 cluster and 4 machines", "1 cluster and 8 machines"]],
-    [lines("Cluster,Nodes,Nodes|a,4,8"), ["1 cluster and 4 machines", "1 cluster and 8 machines"]]
-  ])("is one question in %j, whose answers give the totals that it shows", async (source, totals) => {
-    const {fleet, said} = await importFleet(source);
-    const answers = listAnswers(said);
-    expect([fleet, answers.map((answer) => answer.totals)], said).toEqual([undefined, totals]);
-    for (const answer of answers)
-      expect((await importFleet(source, ...answer.flag)).said).toContain(`total: ${answer.totals}`);
+    [finding("worded-counts.csv"), ["3/27"]],
+    [lines('Name,Nodes|a,"healthy: 5, danger: 1, unknown: 0"|b,healthy: 7'), ["2/13"]],
+    [lines("Cluster,Masters 2026,Workers 2026,Masters 2027,Workers 2027|a,1,4,3,8"), ["1/5", "1/11"]],
+    [lines("Cluster,Nodes Jan,Nodes Feb|a,4,8"), ["1/4", "1/8"]],
+    [lines("Cluster,Nodes (2026),Nodes (2027)|a,4,8"), ["1/4", "1/8"]],
+    [lines("Cluster,Masters,Workers now,GPU workers now,Workers 2028,GPU workers 2028|a,3,4,1,8,2"), ["1/7", "1/8"]],
+    [lines("Cluster,Nodes,Nodes|a,4,8"), ["1/4", "1/8"]]
+  ])("is open in %j, and the printed flags settle it", async (source, totals) => {
+    expect(await tryFlags(source)).toEqual(expect.arrayContaining(totals));
   });
 
   test.each([
@@ -59,14 +46,14 @@ describe("a count", () => {
     ["Nodes=skip", 2, 13]
   ])("without a number is settled for the whole column by --cells %s", async (rule, clusters, machines) => {
     const text = lines("Cluster,Nodes|a,4|b,TBD|c,9|d,20-60");
-    expect((await importFleet(text)).said).toContain('(--cells "Nodes=skip")');
+    expect((await importFleet(text)).said).toContain('(--cells "Nodes:TBD=skip")');
     expect((await importFleet(text, "--cells", rule)).fleet).toMatchObject({clusters, machines});
   });
 
   test.each([
     ["Nodes=green", 'has no "green" in the column "Nodes". Use ready or not ready'],
     ["Nodes=2.5", "must be a whole number"],
-    ["Nodes=sum,Boxes=3", "--cells Boxes=3: no fleet list has that heading"],
+    ["Nodes=sum,Boxes=3", 'has no heading for the rule "Boxes"'],
     ["Nodes", "must be HEADING=RULE pairs"]
   ])("rejects --cells %s", async (rule, problem) => {
     const text = `${readFileSync(finding("worded-counts.csv"), "utf8")}${rule.endsWith("5") ? "c4,Lisbon,TBD" : ""}`;
@@ -74,7 +61,7 @@ describe("a count", () => {
   });
 
   test('of "n/a" among numbers gets a note, whose advice works', async () => {
-    expect((await importFleet(finding("na-masters.csv"))).said).toContain('read "n/a" as 0 in the column "Masters"');
+    expect((await importFleet(finding("na-masters.csv"))).said).toContain('in the column "Masters", read "n/a" as 0');
     expect((await importFleet(finding("na-masters.csv"), "--cells", "Masters=3")).fleet?.machines).toBe(36);
   });
 
@@ -98,9 +85,7 @@ describe("a later column", () => {
   test("is offered as a target, unless its date has passed", async () => {
     const {said} = await importFleet(finding("years.csv"), "--today", "2028-03-01");
     expect(said).toContain('left out "Workers 2027" and "Workers 2028"');
-    expect(listAnswers(said)).toEqual([
-      {totals: "3 clusters and 57 machines", flag: ["--columns", "Workers 2028=target"]}
-    ]);
+    expect(said).toMatch(/target\. By December 2028: 3 clusters and 57 machines \(--columns "Workers 2028=target"\)$/m);
   });
 
   test("of clusters gives each row its target at that date", async () => {
@@ -149,14 +134,14 @@ describe("a later column", () => {
 });
 
 describe("the region", () => {
-  test("is a question if the heading and the cells disagree", async () => {
+  test("is open if the heading and the cells disagree", async () => {
     const {fleet, said} = await importFleet(finding("business-area.csv"));
-    expect([fleet, said]).toEqual([undefined, expect.stringContaining("Which column has the regions?")]);
-    const answered = await importFleet(finding("business-area.csv"), ...(listAnswers(said)[0]?.flag ?? []));
+    expect([fleet, said]).toEqual([undefined, expect.stringContaining("could be the region")]);
+    const answered = await importFleet(finding("business-area.csv"), ...(listFlags(said)[1] ?? []));
     expect(answered.fleet?.regions).toEqual({Boston: 2, Seattle: 1, Lisbon: 2});
   });
 
-  test("is the same question for --classes", async () => {
+  test("is also open for --classes", async () => {
     const {scenario, said} = await importList("classes", finding("business-area.csv"));
     expect([scenario, said]).toEqual([undefined, expect.stringContaining('(--columns "Computer center=region")')]);
   });
@@ -192,23 +177,17 @@ describe("the region", () => {
 describe("a status", () => {
   const list = lines("Cluster,Status,Nodes|a,Live,4|b,Planned,9|c,Retired,5|d,Degraded,3|Total,,21");
 
-  test("that may not be in service is a question", async () => {
-    const answers = listAnswers((await importFleet(list)).said);
-    expect(answers.map(({totals}) => totals)).toEqual(["2 clusters and 7 machines", "3 clusters and 16 machines"]);
-    for (const {flag, totals} of answers) {
-      const {said} = await importFleet(list, ...flag);
-      expect([said.includes(`total: ${totals}`), said.includes("total row gives")], said).toEqual([true, false]);
-    }
+  test("that may not be in service is open", async () => {
+    expect(await tryFlags(list)).toEqual(["3/16", "2/7"]);
+    expect((await importList("classes", list)).said).toContain('(--cells "Status:Planned=skip")');
   });
 
-  test("is still offered if its rows lack a count", async () => {
-    const {said} = await importFleet(lines("Cluster,Status,Nodes|a,Live,4|b,Live,5|c,Being built,TBD"));
-    expect(said).toContain('some rows need a count (--cells "Status=all")');
-  });
-
-  test("is the same question for --classes", async () => {
-    const {scenario, said} = await importList("classes", list);
-    expect([scenario, said]).toEqual([undefined, expect.stringContaining('--cells "Status=degraded+live"')]);
+  test.each([
+    ["Status=all", 16],
+    ["Status=degraded+live", 7]
+  ])("is settled by --cells %s", async (rule, machines) => {
+    const {fleet, said} = await importFleet(list, "--cells", rule);
+    expect([fleet?.machines, said]).toEqual([machines, expect.not.stringContaining("total row gives")]);
   });
 
   test.each([

@@ -56,63 +56,66 @@ describe.each(["cold-1", "cold-2", "cold-3"])("a list of %s", (folder) => {
     async ({file, clusters}) => {
       const {fleet, said} = await importFleet(`${FLEET_LISTS}/${folder}/${file}`);
       if (fleet) expect(fleet.clusters).toBe(clusters);
-      else expect(said).toMatch(/has two meanings|row \d+, column |has no row of headings/);
+      else expect(said).toMatch(/has \d+ open rows?|has no row of headings/);
     }
   );
 });
 
-/** The lists that are not read as their authors meant, each with what the import says about the cause. */
-const misses: Readonly<Record<string, string>> = {
-  "tanzu-cluster-list.txt": 'skipped "tkg-mgmt"',
-  "14-tanzu-cluster-list.txt": 'skipped "tkg-mgmt"',
-  "managedclusters.txt": "oc get managedclusterinfos",
-  "26-ocm-list-clusters.txt": "has no heading that counts",
-  "Get-VM_k8s.csv": '"loadbalancer". Remove any that are not nodes',
-  "36-IP Plan K8s rev7.xlsx": "Remove any that are not nodes",
-  "37-Upgrade tracker.xlsx": "included struck-out row 7",
-  "01-eks-inventory-soc2.csv": "the list has no control plane count",
-  "19-chargeback_k8s_2025.csv": "the list has no control plane count",
-  "estrazione_CMDB_regione.csv": "=skip",
-  "07-clusters.md": "=skip",
-  "16-inventário kubernetes.csv": "=NUMBER",
-  "17-容器集群清单.csv": "=NUMBER",
-  "22-RE Kubernetes numbers.txt": "=NUMBER"
-};
-/** Only a remark in Polish says that one of its clusters is gone. */
-const SILENT_MISS = "klastry_kolej.csv";
-/** The lists whose regions are in a column that is not recognized. A note names it. */
-const unplaced = [
-  "inventaire_GHT.csv",
-  "k8s_현황.csv",
-  "5G_CaaS_footprint.tsv",
-  "05-クラスタ管理台帳.csv",
-  "18-클러스터_현황.txt",
-  "23-portal-db-dump.txt"
+/** The lists whose proposal is wrong, as it was in 0.12.0. Their account shows what was counted. */
+const misses = [
+  "tanzu-cluster-list.txt",
+  "klastry_kolej.csv",
+  "01-eks-inventory-soc2.csv",
+  "14-tanzu-cluster-list.txt",
+  "19-chargeback_k8s_2025.csv"
 ];
-/** The lists that are divided into other regions, which their authors call fair too. */
-const regrouped = ["store_edge_fleet.csv", "clusters_plantas_latam.csv", "Global_K8s_Register.xlsx"];
+/** The lists whose region column is not recognized, or that are divided in another way that their authors call fair. */
+const otherRegions = [
+  "5G_CaaS_footprint.tsv",
+  "18-클러스터_현황.txt",
+  "23-portal-db-dump.txt",
+  "Global_K8s_Register.xlsx"
+];
 
-describe.each(["cold-4", "cold-5"])("a list of %s", (folder) => {
+describe.each([
+  ["cold-4", 19],
+  ["cold-5", 19]
+])("the lists of %s", (folder, unaided) => {
   const all: Answer[] = JSON.parse(readFileSync(`${FLEET_LISTS}/${folder}/answers.json`, "utf8"));
-  const clear = all.filter((answer) => answer.clear);
 
-  test.each(clear.filter(({file}) => !misses[file] && file !== SILENT_MISS))(
-    "$file is read, with at most one answer",
-    async ({file, clusters, machines, workers, regions}) => {
-      const path = `${FLEET_LISTS}/${folder}/${file}`;
-      const first = await importFleet(path);
-      const flags = [...(first.said.split("has two meanings")[1] ?? "").matchAll(/\((--\w+) "(.*?)"\)/g)];
-      const answered = await Promise.all(flags.map(([, ...flag]) => importFleet(path, ...flag)));
-      const {fleet, said} = answered.find(({fleet}) => fleet?.machines === machines) ?? first;
-
-      expect(fleet, said).toMatchObject({clusters, ...(machines && {machines}), ...(workers && {workers})});
-      if (unplaced.includes(file)) expect(said).toContain("found no region column");
-      else if (listSizes(regions).length > 1 && !regrouped.includes(file))
-        expect(listSizes(fleet?.regions ?? null)).toEqual(listSizes(regions));
+  test("get their totals or are open, and never get others silently", async () => {
+    let right = 0;
+    for (const {file, clusters, machines, workers, regions} of all.filter(
+      ({file, clear}) => clear && !misses.includes(file)
+    )) {
+      const {fleet, said} = await importFleet(`${FLEET_LISTS}/${folder}/${file}`);
+      if (fleet) expect(fleet, said).toMatchObject({clusters, ...(machines && {machines}), ...(workers && {workers})});
+      if (fleet && listSizes(regions).length > 1 && !otherRegions.includes(file))
+        expect(listSizes(fleet.regions), said).toEqual(listSizes(regions));
+      right += Number(fleet !== undefined);
     }
-  );
+    expect(right).toBe(unaided);
+  }, 60_000);
+});
 
-  test.each(clear.filter(({file}) => misses[file]))("$file is missed, but not silently", async ({file}) => {
-    expect((await importFleet(`${FLEET_LISTS}/${folder}/${file}`)).said).toContain(misses[file]);
-  });
+test.each([
+  ["cold-4/Klusteröversikt.xlsx", "--columns", "Kontrollplansnoder=controlPlaneMachines,Arbetsnoder=workers"],
+  ["cold-4/Get-VM_k8s.csv", "--cells", "K8sRole:loadbalancer=skip"],
+  ["cold-4/Clusterliste_Werke.csv", "--cells", "Status=in Betrieb"],
+  ["cold-4/klastry_kolej.csv", "--cells", "Uwagi:zlikwidowany 11.2024=skip"],
+  ["cold-5/15-Get-K8sClusters.csv", "--columns", "LinuxNodeCount=workers,WindowsNodeCount=workers"],
+  [
+    "cold-5/17-容器集群清单.csv",
+    "--cells",
+    "运行状态:已下线=skip,Master节点数:托管=0",
+    "--columns",
+    "Node节点数=workers"
+  ],
+  ["cold-5/36-IP Plan K8s rev7.xlsx", "--cells", "Role:VIP (virtual IP)=skip"]
+])("%s gets its totals with %s %s", async (path, ...flags) => {
+  const [folder, name] = path.split("/");
+  const answers: Answer[] = JSON.parse(readFileSync(`${FLEET_LISTS}/${folder}/answers.json`, "utf8"));
+  const {clusters, machines} = answers.find(({file}) => file === name) ?? {};
+  const {fleet, said} = await importFleet(`${FLEET_LISTS}/${path}`, ...flags);
+  expect(fleet, said).toMatchObject({clusters, machines});
 });

@@ -4,15 +4,13 @@ import {readFileSync} from "node:fs";
 import {range} from "d3-array";
 import {describe, expect, test} from "vitest";
 import {loadBuiltInPlaces} from "../../src/data/tables.js";
-import {parseClusterList} from "../../src/importers/fleet/clusters.js";
-import {chooseRowKind} from "../../src/importers/fleet/row-kinds.js";
-import {mapFleetFile} from "../../src/importers/fleet/workbook.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {toRows} from "../../src/lib/inputs/scenario/fleet/rows.js";
 import {completeScenario} from "../../src/lib/inputs/scenario/scenario.js";
 import {formatFleetCsv} from "../../src/lib/outputs/tables/fleet.js";
 import {commandLine} from "../support/cli-files.js";
-import {FLEET_LISTS, importFleet, summarizeFleet} from "../support/fleet-lists.js";
+import {parseClusterList} from "../support/cluster-list.js";
+import {FLEET_LISTS, importFleet, summarizeFleet, tryFlags} from "../support/fleet-lists.js";
 import {fleetOf} from "../support/fleet-tables.js";
 import {importList, LISTS} from "../support/import-list.js";
 import {catalog, operations} from "../support/library.js";
@@ -30,7 +28,6 @@ describe("a size beside a cluster count", () => {
     ["the row is the unit", "Site,Clusters,Nodes per site|a,2,10|b,3,20", 30],
     ["the control plane is per cluster", "Region,Clusters,Masters,Workers|a,2,3,10|b,3,3,20", 95],
     ["the control plane covers the row", "Region,Clusters,Masters,Workers|a,2,6,10|b,3,7,20", 43],
-    ["another column is the product", "Region,Clusters,Nodes,Total|a,2,10,20|b,3,20,60", 80],
     ["the sites multiply", "Region,Sites,Clusters per site,Nodes per site|a,10,2,8|b,5,1,3", 95]
   ])("is settled if %s", async (_, text, machines) => {
     const {fleet, said} = await importFleet(lines(text));
@@ -38,21 +35,18 @@ describe("a size beside a cluster count", () => {
   });
 
   test.each([
-    [finding("machine-totals.csv"), "140 clusters and 134,000", "140 clusters and 3,100"],
-    [finding("saas.csv"), "325 clusters and 557,000", "325 clusters and 7,450"],
-    [finding("plants-16.csv"), "74 clusters and 3,885", "74 clusters and 579"],
-    [lines("Environment,Region,Clusters,Workers|a,x,2,10|b,x,3,20"), "5 clusters and 95", "5 clusters and 45"]
-  ])("is a question in %j, whose answers give the totals that it shows", async (source, ...totals) => {
-    const {fleet, said} = await importFleet(source);
-    const answers = [...said.matchAll(/: (\d[^:]*?) machines \(--columns "(.*?)"\)/g)];
-    expect([fleet, answers.map(([, shown]) => shown)]).toEqual([undefined, totals]);
-    for (const [, shown, choice = ""] of answers)
-      expect((await importFleet(source, "--columns", choice)).said).toContain(`total: ${shown} machines`);
+    [finding("machine-totals.csv"), "140/134000", "140/3100"],
+    [finding("saas.csv"), "325/557000", "325/7450"],
+    [finding("plants-16.csv"), "74/3885", "74/579"],
+    [lines("Environment,Region,Clusters,Workers|a,x,2,10|b,x,3,20"), "5/95", "5/45"],
+    [lines("Region,Clusters,Nodes,Total|a,2,10,20|b,3,20,60|Total,5,30,80"), "5/80", "5/30"]
+  ])("is open in %j, and the printed flags settle it", async (source, ...totals) => {
+    expect(await tryFlags(source)).toEqual(totals);
   });
 
-  test("is the same question for --classes", async () => {
+  test("is also open for --classes", async () => {
     const files = {"a.csv": readFileSync(finding("machine-totals.csv"), "utf8")};
-    await expect(commandLine("plan --classes a.csv", files)).rejects.toThrow("140 clusters and 3,100 machines");
+    await expect(commandLine("plan --classes a.csv", files)).rejects.toThrow("per cluster or for the whole row");
   });
 
   test("is settled by a total row for --classes", async () => {
@@ -64,10 +58,9 @@ describe("a size beside a cluster count", () => {
 describe("a doubt", () => {
   test.each([
     ["Cluster,Nodes|a,12|b,30|Total,77", 'gives 77 for "Nodes", but the imported rows add up to 42'],
-    ["Cluster,Masters,Workers,Quorum|a,3,4,2|b,3,9,2", '"Quorum", which could be a count'],
-    ["Cluster,Nodes,Wing|a,4,x|b,9,x|c,5,z", 'If "Wing" lists places'],
-    ["Cluster,Region,Site,Nodes|a,EU,x,4|b,EU,y,9|c,US,z,5|d,US,z,5", 'To plan by "Site" instead'],
-    ["Cluster,Status,Nodes|a,Live,4|b,Degraded,9", 'included the rows whose "Status" is "Degraded"']
+    ["Cluster,Masters,Workers,Quorum|a,3,4,2|b,3,9,2", '"Quorum" could count more nodes'],
+    ["Cluster,Workers,Qty|a,4,20", '"Qty", which could be a count'],
+    ["Cluster,Nodes,Wing|a,4,x|b,9,x|c,5,z", "found no region column"]
   ])("about %j is reported", async (text, note) => {
     expect((await importFleet(lines(text))).said).toContain(note);
   });
@@ -81,27 +74,18 @@ describe("a doubt", () => {
   });
 
   test("about the hospital's cells names the first of them", async () => {
-    expect((await importFleet(finding("hospital.csv"))).said).toMatch(/row 9, column Workers: .*"TBD"/);
-  });
-
-  test("about a cell is settled by a correction or a skipped row", () => {
-    const text = lines("Cluster,Nodes|a,12|b,TBD|c,");
-    const edits = {"row 3": {cells: {1: "8"}}, "row 4": {isSkipped: true}};
-    expect(() => parseClusterList(text, operations)).toThrow("row 3, column Nodes");
-    expect(parseClusterList(text, operations, {edits}).totals).toBe("2 clusters and 20 machines");
+    expect((await importFleet(finding("hospital.csv"))).said).toMatch(/row 9\b[^:]*, column Workers: .*"TBD"/);
   });
 
   test.each([
-    ["group", "Name,Crates,Nodes|a,20,4|b,2,9", "22 clusters and 98 machines"],
-    ["pivot", "Name,Red,Blue,Nodes|a,20,1,4|b,2,3,9", "26 clusters and 129 machines"],
-    ["pool", "Name,Part,Nodes|a,x,4|a,y,9|b,x,2", "2 clusters and 21 machines"],
-    ["node", "Box,Herd|p,a|q,a|r,b", "2 clusters and 3 machines"],
-    ["cluster", "Cluster,Pool,Nodes|a,x,4|a,y,9", "2 clusters and 13 machines"]
-  ] as const)("about the rows is settled by choosing %s", (kind, list, totals) => {
-    const text = lines(list);
-    const columns = mapFleetFile(text, operations, {}).lists.map(({set}) => chooseRowKind(kind, set))[0];
-    expect(mapFleetFile(text, operations, {columns}).lists[0]?.kind).toBe(kind);
-    expect(parseClusterList(text, operations, {columns}).totals).toBe(totals);
+    ["Crates=clusters", "Name,Crates,Nodes|a,20,4|b,2,9", 22, 98],
+    ["Red=clusters,Blue=clusters", "Name,Red,Blue,Nodes|a,20,1,4|b,2,3,9", 26, 129],
+    ["Part=nodePool", "Name,Part,Nodes|a,x,4|a,y,9|b,x,2", 2, 21],
+    ["Box=node,Herd=name", "Box,Herd|p,a|q,a|r,b", 2, 3],
+    ["Pool=ignore", "Cluster,Pool,Nodes|a,x,4|a,y,9", 2, 13]
+  ])("about what a row is, is settled by %s", async (columns, list, clusters, machines) => {
+    const {fleet, said} = await importFleet(lines(list), "--columns", columns);
+    expect(fleet, said).toMatchObject({clusters, machines});
   });
 });
 
@@ -231,7 +215,7 @@ describe("a reimport", () => {
       "plan.json": first.output
     });
     expect(second.said).toContain("5 clusters and 35 machines");
-    expect(second.input.fleetColumns).toBe("Nodes=machinesInRow");
+    expect(second.input.fleetReading).toContain('"Nodes":"machinesInRow"');
   });
 
   test("by --classes takes the list's regions, unless --regions names the plan's", async () => {
@@ -268,8 +252,8 @@ describe("a reimport", () => {
       {eu: 4}
     ]
   ])("of exported table %# has the same regions", async (scenario, regions) => {
-    const {input, fleet} = await importFleet(formatFleetCsv(completeScenario(scenario, catalog)));
-    expect(fleet).toEqual({...summarizeFleet(scenario), regions});
+    const {input, fleet, said} = await importFleet(formatFleetCsv(completeScenario(scenario, catalog)));
+    expect(fleet, said).toEqual({...summarizeFleet(scenario), regions});
     expect(input?.regions?.map(({name}) => name)).toEqual(scenario.regions?.map(({name}) => name));
   });
 });

@@ -3,7 +3,7 @@
 import {groups, range, sum} from "d3-array";
 import * as fc from "fast-check";
 import {expect, test} from "vitest";
-import {parseClusterList} from "../../src/importers/fleet/clusters.js";
+import {parseClusterList} from "../support/cluster-list.js";
 import {summarizeFleet} from "../support/fleet-lists.js";
 import {operations} from "../support/library.js";
 

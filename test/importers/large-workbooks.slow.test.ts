@@ -6,9 +6,9 @@ import {range} from "d3-array";
 import {strFromU8, strToU8, unzipSync, zipSync} from "fflate";
 import {expect, test} from "vitest";
 import writeExcelFile from "write-excel-file/universal";
-import {parseClusterList} from "../../src/importers/fleet/clusters.js";
 import {buildInventoryParseOptions} from "../../src/importers/table/list.js";
 import {readCsvOrSpreadsheetFile} from "../../src/system/read-file.js";
+import {parseClusterList} from "../support/cluster-list.js";
 import {operations} from "../support/library.js";
 import {tempDirForTest} from "../support/temporary.js";
 

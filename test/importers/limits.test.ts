@@ -47,5 +47,7 @@ test.each([
 });
 
 test("rows of numbers above the header are named", async () => {
-  expect((await importFleet("a,Leeds,4\nCluster,Site,Nodes\nb,Leeds,9")).said).toContain("skipped row 1 above the");
+  expect((await importFleet("a,Leeds,4\nCluster,Site,Nodes\nb,Leeds,9")).said).toContain(
+    "skipped row 1 because it is above the"
+  );
 });

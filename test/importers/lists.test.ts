@@ -16,7 +16,9 @@ async function importList(flag: string, source: string, ...flags: string[]) {
   const {input} = await loadScenarioAndPricedCatalog(
     await createCliInvocation(parseArguments(["plan", `--${flag}`, "list.txt", ...flags]), catalog, files)
   );
-  const notes = messages.filter((line) => !/txt: (?:format|columns|ignored columns|total):/.test(line));
+  const notes = messages.filter(
+    (line) => !/txt: (?:format|columns|ignored columns|rows|region .*|no region|total):/.test(line)
+  );
   return {scenario: completeScenario(input, catalog), messages: notes.join("\n"), summary: messages};
 }
 
@@ -36,12 +38,12 @@ describe("list import in headroom plan", () => {
       15 + 27 + 6 + 1,
       /skipped clusters that have no machines: "new".*counted every row with a duplicate name: "prod"/s
     ],
-    ["rancher.txt", 2, 15 + 1, /skipped "local" because the "ID" column is local.*3 nodes per cluster/s],
+    ["rancher.txt", 2, 15 + 1, /\("local"\) because the "ID" column is "local".*3 nodes per cluster/s],
     [
       "\u001b[1mNAME\u001b[0m  CONTROLPLANE  WORKERS  ROLES\n  a  1/1  0/2  <none>\n  hub  3/3  1/1  management\n",
       1,
       3,
-      /skipped "hub"/
+      /skipped row \d \("hub"\)/
     ],
     [
       'Cluster Name;Owner;Masters;Node count\n"eu: shop, new";Ann;2;1.200\n',
@@ -69,6 +71,7 @@ describe("list import in headroom plan", () => {
       "format: spreadsheet",
       "columns: Site=name, Size=workers (change with --columns)",
       'ignored columns: "Owner"',
+      "rows: 1 counted",
       "counted no control plane machines, because the control planes are managed or hosted",
       "total: 1 cluster and 4 machines"
     ]);
@@ -118,7 +121,7 @@ describe("list import in headroom plan", () => {
     ["classes", "name,masters,nodes\na,3,2\n", "row 2, column nodes: must be a whole number of at least 3, got 2"],
     ["classes", "name,clusters,nodes\na,30000,1\nb,30000,1\n", "must have at most 50000 clusters in total, got 60000"],
     ["classes", "\n", "list.txt: is empty"],
-    ["classes", "name,nodes\n", "must have at least one usable row"],
+    ["classes", "name,nodes\n", "must have at least one cluster"],
     ["existing-hosts", "host,cores,memory\na,64,524288\n", "row 2, column memory: must be a number from 1 to 30000"],
     ["existing-hosts", `host,cores,memory\n${sizes}`, "must have at most 10 host types, got 11"],
     ["existing-hosts", "tanzu.csv", 'no column for "Cores" and "Memory". Its headings are "name'],

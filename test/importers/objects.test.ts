@@ -1,8 +1,8 @@
 // Counts the machines in Kubernetes objects, and reads their providers and regions.
 
 import {describe, expect, test} from "vitest";
-import {parseClusterList} from "../../src/importers/fleet/clusters.js";
 import {completeScenario} from "../../src/lib/inputs/scenario/scenario.js";
+import {parseClusterList} from "../support/cluster-list.js";
 import {importList, LISTS} from "../support/import-list.js";
 import {catalog, operations} from "../support/library.js";
 

@@ -2,8 +2,8 @@
 
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
-import {parseClusterList} from "../../src/importers/fleet/clusters.js";
 import {ACM_LIST_CLUSTERS_COMMAND, CAPI_LIST_CLUSTERS_COMMAND} from "../../src/importers/table/tool-formats.js";
+import {parseClusterList} from "../support/cluster-list.js";
 import {importList, LISTS, MANIFESTS, writeFolder} from "../support/import-list.js";
 import {operations} from "../support/library.js";
 

@@ -1,8 +1,8 @@
 import {describe, expect, test} from "vitest";
-import {parseClusterList} from "../../src/importers/fleet/clusters.js";
 import {recognizeProvider} from "../../src/importers/fleet/provider-names.js";
 import {getProviderMetadata, providers} from "../../src/lib/inputs/catalog/vocabulary.js";
 import {commandLine} from "../support/cli-files.js";
+import {parseClusterList} from "../support/cluster-list.js";
 import {operations} from "../support/library.js";
 
 describe("recognizeProvider", () => {
@@ -61,7 +61,7 @@ describe("the import notes", () => {
   test("name each unrecognized or missing provider, and the one used instead", () => {
     const list = "name,region,provider,nodes\na,x,AWS EKS,5\nb,y,Hyper-V,5\nc,y,Hyper-V,5\nd,z,,5";
     expect(listNotes(list, {provider: "vsphere"})).toEqual([
-      "set the providers: AWS",
+      "used the list's providers: AWS",
       expect.stringMatching(/^did not recognize "Hyper-V" as .* use vSphere\./),
       expect.stringMatching(/no provider for "d".* use vSphere$/)
     ]);
@@ -77,6 +77,6 @@ describe("the import notes", () => {
     const files = {"a.csv": "name,region,provider,nodes\na,x,Amazon Web Services,5"};
     const {said} = await commandLine("explain totals.nodes.plan --classes a.csv --regions us,eu", files);
     expect(said.join("\n")).toContain("names AWS, but the plan uses Nutanix");
-    expect(said.join("\n")).not.toContain("set the regions");
+    expect(said.join("\n")).not.toContain("used the list's regions");
   });
 });

@@ -1,8 +1,8 @@
 import {describe, expect, test} from "vitest";
 import {stringify} from "yaml";
-import {parseClusterList} from "../../src/importers/fleet/clusters.js";
 import {parseHostList} from "../../src/importers/hosts/hosts.js";
 import type {InventoryImportOptions} from "../../src/importers/table/list.js";
+import {parseClusterList} from "../support/cluster-list.js";
 import {operations} from "../support/library.js";
 
 /** Returns each cluster's size as "control plane machines+workers". */
@@ -59,7 +59,7 @@ describe("cluster lists from CLIs", () => {
       "az aks list -o json"
     ],
     ['{"items": [{"kind": ', "not valid JSON"],
-    ["name,workers 2026,workers 2027\na,4,40", "Which column has today's count?"]
+    ["name,workers 2026,workers 2027\na,4,40", "could be today's count"]
   ])("names the cause when it rejects %j", (text, cause) => {
     expect(() => readSizes(text, {resizesPlan: true})).toThrow(cause);
   });

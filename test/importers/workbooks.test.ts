@@ -5,8 +5,8 @@ import {join} from "node:path";
 import {strFromU8, strToU8, unzipSync, zipSync} from "fflate";
 import {describe, expect, test} from "vitest";
 import writeExcelFile from "write-excel-file/universal";
-import {guessEncoding} from "../../src/lib/common/text/encodings.js";
-import {FLEET_LISTS, importFleet} from "../support/fleet-lists.js";
+import {guessEncoding} from "../../src/lib/common/text/legacy-text.js";
+import {FLEET_LISTS, importFleet, tryFlags} from "../support/fleet-lists.js";
 import {importList} from "../support/import-list.js";
 import {tempDirForTest} from "../support/temporary.js";
 
@@ -80,10 +80,7 @@ describe("sheets with one header", () => {
 describe("another sheet", () => {
   test.each([
     ["Summary", "Site,Clusters,Nodes|Leeds,2,13|Oslo,2,12|Total,4,25", "totals are those"],
-    ["All", `${red}|c,Oslo,5|d,Oslo,7`, "totals are those"],
-    ["Large", "Cluster,Site,Nodes|b,Leeds,9", "already counted"],
     ["Owners", "Cluster,Owner|a,Ann|b,Bo|c,Cy|d,Di", "already counted"],
-    ["Target 2028", red.replace("9", "19"), "for today"],
     ["Decommissioned", "Cluster,Site,Nodes|z,Leeds,8", "not in service"],
     ["Secret", "Cluster,Site,Nodes|z,Leeds,8", "hides"],
     ["Sizes", "Label,Nodes|S,3|M,6", ""],
@@ -95,28 +92,17 @@ describe("another sheet", () => {
   });
 
   test.each([
+    ["other columns", {Red: red, Edge: "Region,Stores,Nodes per store|Oslo,10,3"}, ["2/13", "12/43", "10/30"]],
+    ["a name beside one for the whole fleet", {Clusters: red, Pipeline: blue}, ["4/25", "2/13"]],
+    ["other sizes", {Red: red, Copy: red.replace("9", "19")}, ["4/36", "2/13", "2/23"]],
+    ["a later date", {Red: red, "Target 2028": blue}, ["4/25", "2/12"]],
     [
-      "other columns",
-      {Red: red, Edge: "Region,Stores,Nodes per store|Oslo,10,3"},
-      ["2 clusters and 13", "12 clusters and 43", "10 clusters and 30"]
-    ],
-    [
-      "a name beside one for the whole fleet",
-      {Clusters: red, Pipeline: blue},
-      ["2 clusters and 13", "2 clusters and 12", "4 clusters and 25"]
-    ],
-    [
-      "other sizes",
-      {Red: red, Copy: red.replace("9", "19")},
-      ["2 clusters and 13", "2 clusters and 23", "4 clusters and 36"]
+      "the clusters of the others",
+      {All: `${red}|c,Oslo,5|d,Oslo,7`, Red: red, Blue: blue},
+      ["8/50", "4/25", "2/13", "2/12"]
     ]
-  ])("with %s is a question, whose answers give the totals that it shows", async (_, sheets, totals) => {
-    const path = await workbook(sheets);
-    const {fleet, said} = await importFleet(path);
-    const answers = [...said.matchAll(/: (\d[^:]*?) machines \(--sheets "(.*?)"\)/g)];
-    expect([fleet, answers.map(([, shown]) => shown)], said).toEqual([undefined, totals]);
-    for (const [, shown, names = ""] of answers)
-      expect((await importFleet(path, "--sheets", names)).said).toContain(`total: ${shown} machines`);
+  ])("with %s is open, and the printed flags settle it", async (_, sheets, totals) => {
+    expect(await tryFlags(await workbook(sheets))).toEqual(totals);
   });
 
   test("of clusters gives their pools a region and a control plane", async () => {
@@ -148,6 +134,12 @@ describe("a legacy encoding", () => {
     expect((await importFleet(korean, "--encoding", "klingon")).said).toContain("must be an encoding such as");
   });
 
+  test("has the syllables that code page 949 adds", async () => {
+    const {input} = await importFleet(`${FLEET_LISTS}/findings/cp949.csv`, "--encoding", "euc-kr");
+    // Python's cp949 codec gives these names.
+    expect(input?.classes?.map(({name}) => name).sort()).toEqual(["똠방-1", "부산점", "샾센터"]);
+  });
+
   // The bytes are from Python's codecs.
   test.each([
     ["windows-1252", "Zürich; São Paulo; Größe; 5 €", "5afc726963683b2053e36f205061756c6f3b204772f6df653b20352080"],
@@ -163,8 +155,8 @@ describe("a legacy encoding", () => {
     ["gbk", "北京; 上海; 深圳", "b1b1bea93b20c9cfbaa33b20c9eedbda"],
     ["big5", "台北; 高雄; 新竹", "a578a55f3b20b0aab6af3b20b773a6cb"],
     ["euc-kr", "서울; 부산; 대전", "bcadbfef3b20bacebbea3b20b4ebc0fc"]
-  ])("is %s in %s, without a known heading", (encoding, _, hex) => {
-    expect(guessEncoding(Buffer.from(hex, "hex"), () => 0)).toBe(encoding);
+  ])("is %s in %s", (encoding, _, hex) => {
+    expect(guessEncoding(Buffer.from(hex, "hex"))).toBe(encoding);
   });
 });
 
@@ -176,7 +168,7 @@ describe("a plan remembers", () => {
 
   test("the sheets", async () => {
     const {fleet, said} = await reimport(await workbook({Red: red, Blue: blue}), "--sheets", "blue");
-    expect([fleet?.machines, said]).toEqual([12, expect.stringContaining('"Red", because the plan remembers')]);
+    expect([fleet?.machines, said]).toEqual([12, expect.stringContaining('did not read the sheet "Red"')]);
   });
 
   test("the rule for a column", async () => {
@@ -185,7 +177,7 @@ describe("a plan remembers", () => {
   });
 
   test("no rule that the next list has no words for", async () => {
-    const plan = save("plan.json", JSON.stringify({fleetCells: "Nodes=ready,Status=live"}));
+    const plan = save("plan.json", JSON.stringify({fleetCells: "Nodes=ready"}));
     const {fleet, said} = await importFleet("Cluster,Status,Nodes\na,Running,4", "--scenario", plan);
     expect(fleet?.machines, said).toBe(4);
   });

@@ -1,8 +1,8 @@
 import {range} from "d3-array";
 import {describe, expect, test} from "vitest";
-import {parseClusterList} from "../../src/importers/fleet/clusters.js";
 import {convertYamlScenario} from "../../src/importers/scenario-yaml.js";
 import {parseYamlDocuments} from "../../src/importers/table/yaml-documents.js";
+import {parseClusterList} from "../support/cluster-list.js";
 import {formatClusterManifests} from "../support/cluster-manifests.js";
 import {operations} from "../support/library.js";
 

@@ -86,7 +86,7 @@ describe("provider limit checks", () => {
         (id) => check({...fleet, ...input}, `openstack/${id}`)?.demand?.value
       );
     expect(plan(fleet, catalog).management.clusters).toBeGreaterThan(1);
-    const nodes = 2 * (3 + 3); // Each of two management clusters has three control plane nodes and three workers.
+    const nodes = 2 * (3 + 2); // Each of two management clusters has three control plane nodes and two workers.
     // A cluster also has ports for its router, its load balancer and DHCP.
     expect(demands({})).toEqual([20_000 + nodes, 20_000 + nodes + 3 * (900 + 2), 900 + 2, 900 + 2]);
     const regions = [

@@ -148,6 +148,15 @@ describe("the growth rate estimated from cluster snapshots", () => {
     );
   });
 
+  test("gives the plan the same date for etcd's quota, however old the last snapshot is", async () => {
+    // From 950 MB on October 15, at 4.9 MB a day, the database passes 1,611 MB on February 27.
+    const snapshots = growing(/database \d+/, (month) => `database ${(500 + 150 * month) * 1e6}`).slice(0, 4);
+    const {actions} = JSON.parse((await headroom("grow --format json", snapshots)).output);
+    const {steps} = await runReview(snapshots);
+    expect(actions).toContainEqual(expect.objectContaining({reason: "etcd-db", date: "2027-02-01"}));
+    expect(steps.find(({problem}) => problem.startsWith("Raise the etcd quota"))?.date).toBe("2027-02-01");
+  });
+
   test("dates etcd's alert from its measured size, even if it grows with the fleet", async () => {
     // Each cluster adds 14 MB, far more than the model expects. From 1,400 MB on December 15, at 140 MB a month,
     // the database passes 75% of 2 GiB (1,611 MB) a month and a half later, on January 30.

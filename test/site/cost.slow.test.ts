@@ -169,8 +169,8 @@ describe("the Cost page", () => {
   }, 150_000);
 
   test("gives a break-even license price on the page, the slide and the memo, until it is entered", async () => {
-    const retailer = "?clusters=2500&machines=7500&basis=demand&provider=vsphere&hosts=new&sizedFor=first-order&v=15";
-    const {page, problems} = await visit(`pages/memo${retailer}`);
+    const fleet = "?clusters=1200&machines=24000&basis=demand&provider=vsphere&hosts=new&sizedFor=first-order&v=15";
+    const {page, problems} = await visit(`pages/memo${fleet}`);
     await revealSection(page, "excluded");
     const inMemo = await page.getByText(/before licenses\. The break-even price/).textContent({timeout: 60_000});
     const [breakEven = "", price = ""] = /The break-even .* \$([\d.]+) per core per year/.exec(inMemo ?? "") ?? [];

@@ -238,7 +238,8 @@ describe("Plan your fleet", () => {
     await inAddress(page).toEqual({
       provider: "aws",
       regions: expect.any(String),
-      classes: expect.stringContaining("shop")
+      classes: expect.stringContaining("shop"),
+      fleetReading: expect.stringContaining("Workers")
     });
     expect(problems).toEqual([]);
   });

@@ -15,12 +15,12 @@ import {
   readText,
   visit
 } from "./browser.js";
+import {confirmImport, dropFile} from "./import-preview.js";
 import {getBox, waitUntilStable} from "./rendering.js";
 
 const link = formatScenarioQuery(insurer, catalog);
 const getCell = (page: Page, name: string) => page.getByLabel(name, {exact: true});
-const confirmImport = (page: Page) =>
-  page.getByRole("dialog", {name: "Import preview"}).getByRole("button", {name: "Import"}).click();
+
 const readSize = (page: Page) =>
   Promise.all(
     ["Workload clusters", "Machines"].map((name) => page.getByRole("textbox", {name, exact: true}).inputValue())
@@ -62,12 +62,7 @@ test("a meeting imports its list, answers three questions with one edit each, an
   await reset();
 
   await editCell(page, "Production in Warsaw: Growth", "40%");
-  const dataTransfer = await page.evaluateHandle((text) => {
-    const dropped = new DataTransfer();
-    dropped.items.add(new File([text], "february.csv"));
-    return dropped;
-  }, readFleetList("insurer-210"));
-  await page.dispatchEvent("h1", "drop", {dataTransfer});
+  await dropFile(page, "february.csv", readFleetList("insurer-210"));
   await page.getByText(/^Changed Production in Warsaw/).waitFor();
   await confirmImport(page);
   const cells = ["Frankfurt total: Clusters", "Warsaw total: Clusters", "Production in Warsaw: Growth"];
@@ -87,89 +82,6 @@ test("Search leads to the import, which remembers corrected columns", async () =
   await paste(page, "web: Name", "Name\tBoxes\nweb\t15\nshop\t8");
   await confirmImport(page);
   expect(await readSize(page)).toEqual(["2", "23"]);
-});
-
-test("the preview asks one question, and lets the user correct and skip cells", async () => {
-  const {page, problems} = await visit(link);
-  await openFleetTable(page);
-  await paste(
-    page,
-    "Production in Frankfurt: Name",
-    "Site\tClusters\tNodes\nLeeds\t2\t10\nYork\t3\tTBD\nHull\t4\t?\nBath\t3\t30"
-  );
-  const preview = page.getByRole("dialog", {name: "Import preview"});
-  const importButton = preview.getByRole("button", {name: "Import"});
-  expect(await preview.getByLabel("Each row is a").inputValue()).toBe("group");
-
-  await preview.getByLabel("Row 3, Nodes").fill("21");
-  await preview.getByLabel("Skip row 4").check();
-  await preview.getByLabel("Per cluster: 8 clusters and 173 machines").waitFor();
-  expect(await importButton.isDisabled()).toBe(true);
-
-  await preview.getByLabel("For the whole row: 8 clusters and 61 machines").check();
-  expect(await preview.locator(".import-rows tfoot").innerText()).toMatch(/Total\s+8\s+61/);
-  await importButton.click();
-  await expect.poll(() => readSize(page)).toEqual(["8", "61"]);
-  await page.waitForURL(/fleetColumns=Nodes(?:=|%3D)machinesInRow/);
-  expect(problems).toEqual([]);
-});
-
-async function previewFinding(name: string) {
-  const {page, problems} = await visit(link);
-  await page.getByLabel("Scenario file").setInputFiles(`test/fixtures/fleet-lists/findings/${name}`);
-  return {page, problems, preview: page.getByRole("dialog", {name: "Import preview"})};
-}
-
-test("the preview chooses the sheets, and the plan remembers them", async () => {
-  const {page, problems, preview} = await previewFinding("sheets.xlsx");
-  await preview.getByText("7 clusters and 100 machines").waitFor();
-  await preview.getByLabel("Asia", {exact: true}).uncheck();
-  await preview.getByText('Did not read the sheet "Asia"').waitFor();
-  await confirmImport(page);
-  await expect.poll(() => readSize(page)).toEqual(["5", "60"]);
-  await page.waitForURL(/fleetSheets=Americas(?:,|%2C)Europe/);
-  expect(problems).toEqual([]);
-});
-
-test("the preview suggests an encoding, and reads the file again in another", async () => {
-  const {page, preview} = await previewFinding("korean.csv");
-  const encoding = preview.getByLabel("Encoding");
-  expect(await encoding.inputValue()).toBe("euc-kr");
-  await encoding.selectOption("windows-1252");
-  expect(await preview.getByRole("button", {name: "Import"}).isDisabled()).toBe(true);
-  await encoding.selectOption("euc-kr");
-  await confirmImport(page);
-  await expect.poll(() => readSize(page)).toEqual(["4", "43"]);
-  await page.waitForURL(/fleetEncoding=euc-kr/);
-});
-
-test("one answer settles a column of worded counts, and can be changed", async () => {
-  const {page, preview} = await previewFinding("worded-counts.csv");
-  await preview.getByLabel('Only "ready"').check();
-  await preview.getByLabel("All of them").check();
-  await confirmImport(page);
-  await expect.poll(() => readSize(page)).toEqual(["3", "27"]);
-  await page.waitForURL(/fleetCells=Nodes(?:=|%3D)sum/);
-});
-
-test("one number settles every cell that has none", async () => {
-  const {page} = await visit(link);
-  await openFleetTable(page);
-  await paste(page, "Production in Frankfurt: Name", "Cluster\tNodes\na\t4\nb\tTBD\nc\t?\nd\tTBD");
-  await editCell(page, "Every Nodes cell without a number", "6");
-  await page.getByText("4 clusters and 22 machines").waitFor();
-  await confirmImport(page);
-  await expect.poll(() => readSize(page)).toEqual(["4", "22"]);
-});
-
-test("one answer makes a later column the target of each row", async () => {
-  const {page, problems, preview} = await previewFinding("retail.csv");
-  await preview.getByLabel("By December 2028: 1,906 clusters and 5,880 machines").check();
-  await confirmImport(page);
-  await expect.poll(() => readSize(page)).toEqual(["1,156", "3,630"]);
-  expect(await getCell(page, "Newark Stores live in Northeast: Growth").inputValue()).toBe("To 620");
-  expect((await readChanges(page)).join()).toContain("Target date: 2028-12");
-  expect(problems).toEqual([]);
 });
 
 test("the table marks the regional split of a plan from 0.9.0 as an estimate", async () => {

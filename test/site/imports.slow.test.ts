@@ -3,10 +3,10 @@
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
 import {openDrawer, openFleetTable, settingsInAddress, visit} from "./browser.js";
+import {confirmImport as confirm, getPreview as preview, waitForTotals} from "./import-preview.js";
 
 const inAddress = (page: Page) => expect.poll(() => settingsInAddress(page));
-const preview = (page: Page) => page.getByRole("dialog", {name: "Import preview"});
-const confirm = (page: Page, name = "Import") => preview(page).getByRole("button", {name, exact: true}).click();
+
 const choose = (page: Page, label: string, file: string) =>
   page.getByLabel(`${label} file`).first().setInputFiles(`test/fixtures/lists/${file}`);
 
@@ -65,7 +65,7 @@ test("VM sizes keep their prices, and every name in a cell is a cluster", async 
 
   await openFleetTable(page);
   await choose(page, "Cluster profiles", "clusters-two-per-row.csv");
-  await preview(page).getByText("5 clusters and 45 machines").waitFor();
+  await waitForTotals(page, "5 clusters and 45 machines");
   expect(problems).toEqual([]);
 });
 
@@ -83,7 +83,7 @@ test("Kubernetes objects give their machines, provider and region", async () => 
     ["aws-clusters.yaml", "2 clusters and 20 machines", "aws"]
   ] as const) {
     await choose(page, "Cluster profiles", file);
-    await preview(page).getByText(totals).waitFor();
+    await waitForTotals(page, totals);
     await confirm(page);
     await expect.poll(() => settingsInAddress(page).provider ?? "nutanix").toBe(provider);
   }
@@ -101,8 +101,12 @@ test("Kubernetes objects give their machines, provider and region", async () => 
 
 test("a new plan takes the control plane type and a class's provider from a folder", async () => {
   for (const [folder, note, settings] of [
-    ["hosted-fleet", "Set the control plane type: HyperShift.", {provider: "aws", hostedControlPlanes: "hypershift"}],
-    ["class-fleet", "Set the regions: swedencentral.", {provider: "azure", regions: "swedencentral"}]
+    [
+      "hosted-fleet",
+      "Used the list's control plane type: HyperShift.",
+      {provider: "aws", hostedControlPlanes: "hypershift"}
+    ],
+    ["class-fleet", "Used the list's regions: swedencentral.", {provider: "azure", regions: "swedencentral"}]
   ] as const) {
     const {page, problems} = await visit("", {example: true});
     await page.getByRole("button", {name: "Plan your fleet", exact: true}).click();

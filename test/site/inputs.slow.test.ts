@@ -14,6 +14,7 @@ import {
   settingsInAddress,
   visit
 } from "./browser.js";
+import {waitForTotals} from "./import-preview.js";
 import {reload} from "./page-load.js";
 import {pruneRepeatedElements} from "./prune-repeated-elements.js";
 import {revealSection, waitForCurrentResults} from "./rendering.js";
@@ -178,7 +179,7 @@ describe("the Settings drawer", () => {
 
     const importFile = async (label: string, file: string, report: string | RegExp, action = "Import") => {
       await page.getByLabel(`${label} file`).setInputFiles(`test/fixtures/lists/${file}`);
-      await page.getByRole("dialog", {name: "Import preview"}).getByText(report).waitFor();
+      await page.getByRole("dialog", {name: "Import preview"}).getByText(report).first().waitFor();
       await button(page, action).click();
     };
     await importFile("Existing hosts", "tanzu.csv", "No settings were changed", "Cancel");
@@ -206,7 +207,7 @@ describe("import preview", () => {
 
     await combobox(page, "Import Site as").selectOption("Cluster name");
     await combobox(page, "Import Size as").selectOption("Workers");
-    await page.getByText("1 cluster and 15 machines").waitFor();
+    await waitForTotals(page, "1 cluster and 15 machines");
     expect(page.url()).not.toContain("classes");
 
     await button(page, "Import").click();

@@ -88,7 +88,7 @@ describe("the Scale map page", () => {
   test.each([
     [150, "at 144 clusters, in January 2029"],
     [270, "at 271 clusters, in 2032"],
-    [2_000, "at 2,001 clusters, not within 10 years"]
+    [1_000, "at 1,001 clusters, not within 10 years"]
   ])("marks the next management cluster with a cap of %d clusters", async (cap, when) => {
     const {page} = await visit(
       `pages/scale?clusters=100&machines=500&growthPercent=20&scaleOutAt=${cap}&sizedFor=today`

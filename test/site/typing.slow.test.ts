@@ -106,6 +106,7 @@ describe("typing slowly", () => {
 
   test("keeps the value on Confirm, as one undo step", async () => {
     const {page, row, box, before} = await openHostPrice();
+    await row.getByText(/33 EUR is [\d,]+× lower/).waitFor();
     await box.pressSequentially(",100");
     await page.waitForTimeout(2 * TYPING_PAUSE_MS);
     await row.getByRole("button", {name: /^Confirm/}).click();
@@ -165,12 +166,19 @@ test("Show my plan takes the click that corrects an error", async () => {
 });
 
 describe("a reload keeps", () => {
-  test("the rationale that is being typed", async () => {
+  test("the memo's text up to the last key", async () => {
     const {page} = await visit("pages/memo");
-    await page.getByLabel("Rationale").pressSequentially("Agreed");
-    await page.waitForTimeout(3 * TYPING_PAUSE_MS);
-    await page.reload();
-    await expect.poll(() => page.getByLabel("Rationale").inputValue()).toBe("Agreed");
+    for (const name of ["Rationale", "Decision requested"]) {
+      const box = page.getByRole("textbox", {name});
+      await box.fill("Agree");
+      const reloaded = page.waitForEvent("load");
+      await box.evaluate((element) => {
+        element.addEventListener("input", () => location.reload());
+      });
+      await page.keyboard.type("d");
+      await reloaded;
+      await expect.poll(() => box.inputValue(), {message: name}).toBe("Agreed");
+    }
   });
 
   test("the optional files", async () => {

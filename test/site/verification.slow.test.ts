@@ -80,7 +80,7 @@ describe("the Health check page", () => {
     expect(problems).toEqual([]);
   });
 
-  test("derives a growth rate from monthly snapshots and dates no action later than the Overview", async () => {
+  test("derives a growth rate from monthly snapshots and shows the same action dates as the Overview", async () => {
     const {page, problems} = await visit("pages/verification?clusters=60&provider=aws&sizedFor=today");
     const drop = (...texts: string[]) =>
       page
@@ -114,14 +114,8 @@ describe("the Health check page", () => {
     const steps = await page.locator(".next-steps li").allTextContents();
     const onOverview = steps.map((step) => step.toLowerCase());
     const dated = onOverview.filter((step) => step.startsWith("by "));
-    const isQuota = (step: string) => step.includes("raise the etcd quota");
-    const isShared = (step: string) => healthCheckTexts.some((text) => text.startsWith(step));
-    expect(dated.filter((step) => !isQuota(step) && !isShared(step))).toEqual([]);
-    // Only the health check has the database's measured growth, which is faster than the plan's.
-    const [measured = 0, planned = 0] = [healthCheckTexts, dated].map((list) =>
-      Date.parse(`1 ${list.find(isQuota)?.slice(3, 11)}`)
-    );
-    expect(measured).toBeLessThan(planned);
+    expect(dated).toContainEqual(expect.stringMatching(/raise the etcd quota/));
+    expect(dated.filter((step) => !healthCheckTexts.some((text) => text.startsWith(step)))).toEqual([]);
     expect(problems).toEqual([]);
   });
 

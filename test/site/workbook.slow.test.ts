@@ -153,7 +153,7 @@ test("places that are added as options follow the plan into the memo, the file a
 test("a what-if counts its changes, and opens their list", async () => {
   const baseline = encodeURIComponent("clusters=20&basis=demand&v=17");
   const {page} = await visit(
-    `?clusters=40&provider=aws&commitment=3yr&etcdNodes=own&platform=flux&centraliseMetrics=true&growthPercent=50&sizedFor=today&p.baseline=${baseline}`
+    `?clusters=40&provider=aws&commitment=3yr&etcdNodes=own&platform=flux&centraliseMetrics=true&growthPercent=50&sizedFor=today&overrides=rule/dense-node-pods:110&p.baseline=${baseline}`
   );
   expect(await readText(page, ".what-if")).toBe("What if: 8 changes");
   expect(await readChanges(page)).toHaveLength(8);

@@ -101,7 +101,9 @@ describe.each(configurations)("on %s", (_, base) => {
       isInRegions && [{survive: "management-cluster"}, {survive: "region"}],
       isInRegions && [{}, {remoteManagement: false}],
       [{}, {headroomPercent: 30}],
-      [{}, {etcdMembers: 5}],
+      // Five stacked members are also five API servers, which can be smaller than three. Dedicated ones only add nodes.
+      [{etcdNodes: "own"}, {etcdNodes: "own", etcdMembers: 5}],
+      [{tenants: {nkp: 0}}, {tenants: {nkp: 0}, etcdMembers: 5}],
       [{}, {upgradeFirst: "part"}],
       [{}, {outageMinutes: 30}],
       [{}, {policyCap: 300}],

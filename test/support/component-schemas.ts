@@ -87,6 +87,13 @@ function clusterConfiguration(version: "v1beta3" | "v1beta4") {
   });
 }
 
+/** Source: kubernetes v1.36, kubelet/config/v1beta1/types.go. Only the field that Headroom sets is listed. */
+const kubeletConfiguration = z.strictObject({
+  apiVersion: z.literal("kubelet.config.k8s.io/v1beta1"),
+  kind: z.literal("KubeletConfiguration"),
+  maxPods: z.int().positive()
+});
+
 const share = z.int().min(0).max(100);
 const schedulerConfiguration = z.strictObject({
   apiVersion: z.literal("kubescheduler.config.k8s.io/v1"),
@@ -230,6 +237,7 @@ const documents = [
   providerMetadata,
   clusterConfiguration("v1beta3"),
   clusterConfiguration("v1beta4"),
+  kubeletConfiguration,
   schedulerConfiguration,
   encryptionConfiguration,
   kustomization

@@ -56,3 +56,17 @@ export async function importFleet(
     return {said: [...lines, getErrorMessage(error)].join("\n")};
   }
 }
+
+/** Lists the flags that an import prints to settle its open rows. */
+export const listFlags = (said: string): string[][] =>
+  Array.from((said.split(/has [\d,]+ open rows?/)[1] ?? "").matchAll(/\((--\w+) "(.*?)"\)/g), ([, ...flag]) => flag);
+
+/** Returns the clusters and machines that each printed flag gives, as "3/27", or "open". */
+export async function tryFlags(source: string): Promise<string[]> {
+  const results = [];
+  for (const flag of listFlags((await importFleet(source)).said)) {
+    const {fleet} = await importFleet(source, ...flag);
+    results.push(fleet ? `${fleet.clusters}/${fleet.machines}` : "open");
+  }
+  return results;
+}

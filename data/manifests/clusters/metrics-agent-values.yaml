@@ -21,9 +21,29 @@ kubeScheduler:
 kubelet:
   serviceMonitor:
     interval: ((interval))
+((if isNkp)): # NKP can run its own copy of this chart, whose operator and host port must stay separate.
+  prometheusOperator:
+    extraArgs:
+      - --controller-id=metrics-agent
+  prometheus-node-exporter:
+    service:
+      port: 9101
+      targetPort: 9101
 prometheus:
   agentMode: true
+  ((if isNkp)):
+    annotations:
+      operator.prometheus.io/controller-id: metrics-agent
   prometheusSpec:
+    ((if isNkp)): # NKP's Service for the kubelets would make the agent scrape them twice.
+      scrapeClasses:
+        - name: own-services
+          default: true
+          relabelings:
+            - action: drop
+              sourceLabels:
+                - __meta_kubernetes_service_name
+              regex: kube-prometheus-stack-kubelet
     additionalArgs: # keeps unsent samples for as long as the receiver accepts them
       - name: storage.agent.retention.max-time
         value: ((outageHours))h

@@ -1,6 +1,7 @@
-# Keeps the planned controller settings across upgrades. clusterctl upgrade recreates each controller's Deployment, and
-# these admission policies then apply the flags, resources, replicas and pod placement. They do not change a Deployment
-# that already exists.
+# Keeps the planned controller flags, resources, replicas and pod placement. ((if !isInstaller: clusterctl upgrade
+# recreates each controller's Deployment, and these admission policies then apply the settings. They do not change a
+# Deployment that already exists.)) ((if isInstaller: NKP's Cluster API Operator reapplies its own Deployments, and these
+# admission policies then add the settings. They skip other minor versions, whose flags can differ.))
 
 ((each controllers)):
   apiVersion: admissionregistration.k8s.io/v1
@@ -17,12 +18,24 @@
       resourceRules:
         - apiGroups: [apps]
           apiVersions: [v1]
-          operations: [CREATE]
+          ((if !isInstaller)):
+            operations: [CREATE]
+          ((if isInstaller)):
+            operations: [CREATE, UPDATE]
           resources: [deployments]
           resourceNames: [((deployment))]
     matchConditions:
       - name: has-expected-container
         expression: object.spec.template.spec.containers[((containerIndex))].name == "((container))"
+      - ((if isInstaller)):
+          name: has-planned-version
+          expression: object.spec.template.spec.containers[((containerIndex))].image.contains(":((minorVersion)).")
+      - ((if isInstaller)): # An administrator can still edit the Deployment.
+          name: is-from-operator
+          expression: request.userInfo.username.startsWith("system:serviceaccount:")
+      - ((if isInstaller)): # An upgrade first scales the controller to zero.
+          name: is-running
+          expression: object.spec.?replicas.orValue(1) > 0
     variables:
       - name: flags
         expression: ((flags))

@@ -18,3 +18,6 @@ controllerManager:
   extraArgs: ((controllerManager))
 scheduler:
   extraArgs: ((scheduler))
+((if podSubnet)):
+  networking:
+    podSubnet: ((podSubnet))

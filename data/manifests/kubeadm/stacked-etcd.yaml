@@ -14,3 +14,6 @@ controllerManager:
   extraArgs: ((controllerManager))
 scheduler:
   extraArgs: ((scheduler))
+((if podSubnet)):
+  networking:
+    podSubnet: ((podSubnet))

@@ -63,14 +63,15 @@ spec:
         relabelings:
           - targetLabel: cluster_id
             replacement: management
-  ruleSelector:
-    matchLabels:
-      app.kubernetes.io/part-of: headroom
+  ((if ruleOwner)):
+    ruleSelector:
+      matchLabels:
+        app.kubernetes.io/part-of: ((ruleOwner))
   alerting:
     alertmanagers:
-      - namespace: monitoring
+      - namespace: ((alertmanagerNamespace))
         name: alertmanager-operated
-        port: web
+        port: ((alertmanagerPort))
   podMonitorSelector:
     matchLabels:
       app.kubernetes.io/part-of: headroom

@@ -18,6 +18,7 @@ spec:
           - prometheus
           - thanos-compact
           - thanos-ingester
+          - thanos-mixin-query
           - thanos-query
           - thanos-query-frontend
           - thanos-router

@@ -1,12 +1,13 @@
 # Alerts on the metrics that workload clusters send. With Thanos Receive, Prometheus does not have these metrics, so
-# Thanos Ruler evaluates every PrometheusRule with the label app.kubernetes.io/part-of=headroom-workloads.
+# Thanos Ruler evaluates every PrometheusRule with the label app.kubernetes.io/part-of=headroom-workloads. A second ruler
+# evaluates the standard alerts, which metrics.sh installs. It limits each rule to the clusters in the rule's namespace.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: headroom-workloads
   namespace: monitoring
   labels:
-    app.kubernetes.io/part-of: "headroom((if ruler: -workloads))"
+    app.kubernetes.io/part-of: ((owner))
 spec:
   groups:
     - name: workload-metrics
@@ -22,11 +23,11 @@ spec:
             summary: Metrics from {{ $labels.cluster }} are late or missing
             description: The cluster is offline, deleted or throttled. Samples that wait over ((outageHours)) hours are lost.
 ---
-((if ruler)):
+((each rulers)):
   apiVersion: monitoring.coreos.com/v1
   kind: ThanosRuler
   metadata:
-    name: workloads
+    name: ((name))
     namespace: monitoring
   spec:
     replicas: ((replicas))
@@ -35,15 +36,16 @@ spec:
     labels:
       management_cluster: ((id))
     queryEndpoints:
-      - thanos-site-query.monitoring.svc:10902
+      - ((querier)).monitoring.svc:10902
     remoteWrite: # No querier reads the ruler's own disk, so recorded series go to the ingesters.
       - url: http://thanos-router.monitoring.svc:19291/api/v1/receive
     alertmanagersUrl:
-      - dnssrv+http://_web._tcp.alertmanager-operated.monitoring.svc.cluster.local
+      - dnssrv+http://_((alertmanagerPort))._tcp.alertmanager-operated.((alertmanagerNamespace)).svc.cluster.local
     ruleSelector:
       matchLabels:
-        app.kubernetes.io/part-of: headroom-workloads
+        app.kubernetes.io/part-of: headroom-((name))
     ruleNamespaceSelector: {}
+    enforcedNamespaceLabel: ((enforcedLabel))
     tolerations: ((tolerations))
     affinity:
       <<: ((nodeAffinity))

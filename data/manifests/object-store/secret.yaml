@@ -1,6 +1,7 @@
 # Thanos object storage configuration. ((if region: The management clusters in ((region)) use a bucket in that region.))
 # The plan requires ((terabytes)) TB. ((if !keyless: Do not commit the access keys.
 # Substitute the variables with envsubst, and apply the Secret manually or from a secret store.))
+# ((if gcpWithKey: Remove the line breaks from the key first, as metrics.sh does.))
 # ((if keyless: Substitute the variables with envsubst. If you use the tree from --with gitops, commit the result.))
 # ((if keyless: Thanos authenticates with the identity of its nodes. Run grant-access.sh to authorize that identity.))
 

@@ -65,6 +65,7 @@
   needs:
     - A machine image for your Kubernetes version, on a web server that Ironic can reach.
     - One available BareMetalHost per machine in the cluster, all in the same cluster namespace. Create the namespace and its hosts after the operator is running. `up.sh` checks for the hosts, and `cluster.sh` selects a namespace that has enough of them.
+    - A spare host wherever clusters run, because an upgrade adds a machine before it removes one. A one-node cluster without a spare must be recreated instead.
   findsImage: >-
     status=$(curl --silent --head --location --max-time 20 --output /dev/null --write-out '%{http_code}' "$IMAGE_URL") &&
     case $status in 200) echo "$IMAGE_URL" ;; 404 | 410) ;; *) false ;; esac
@@ -82,5 +83,5 @@
     done
   room:
     test: >-
-      (($("$kubectl" -n "$one" get baremetalhosts.metal3.io -o jsonpath='{range .items[*]}{.status.provisioning.state}{.spec.consumerRef.name}{"\n"}{end}' | grep -cx available || true) >= control_planes + workers))
+      (($("$kubectl" -n "$one" get baremetalhosts.metal3.io ${HOST_SITE:+"--selector=site=$HOST_SITE"} -o jsonpath='{range .items[*]}{.status.provisioning.state}{.spec.consumerRef.name}{"\n"}{end}' | grep -cx available || true) >= control_planes + workers))
     otherwise: "No namespace has $((control_planes + workers)) available BareMetalHosts. Hosts must be in the same namespace as their cluster. Namespaces checked: ${namespaces[*]}"

@@ -58,4 +58,7 @@ spec:
             aws:ResourceTag/headroom-role: management
   nodes:
     extraStatements: *deny-management
+  eks:
+    managedMachinePool:
+      disable: false # EKS node groups need this role
 END

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Applies the planned flags, resource requests and pod placement to the controllers. It patches the cluster in the
-# current context. Without settings-policy.yaml, clusterctl upgrade reverts these changes, so run the script again
-# after each upgrade.
+# current context. An upgrade of Cluster API or NKP can revert these changes, so run the script again after each
+# upgrade.
 #
 set -euo pipefail
 

@@ -12,6 +12,12 @@ cd "$(dirname "$0")/.."
 ((regionalBuckets))
 ((if hasResidency)) esac
 ((if aws)) role=${1:?"Usage: $0 NODE_IAM_ROLE_NAME"}
+((if aws)) name=$(tr '[:upper:]' '[:lower:]' <<<"$role") # IAM ignores case
+((if aws)) case ${name%.cluster-api-provider-aws.sigs.k8s.io} in control-plane | controllers | nodes | eks-nodegroup)
+((if aws))   echo "No access granted: workload clusters share the role $role. Use the management cluster's own node role." >&2
+((if aws))   exit 1
+((if aws))   ;;
+((if aws)) esac
 ((if aws)) bucket=arn:aws:s3:::${OBJECT_STORE_BUCKET:?}
 ((if aws)) aws iam put-role-policy --role-name "$role" --policy-name thanos-bucket --policy-document '{
 ((if aws))   "Version": "2012-10-17",

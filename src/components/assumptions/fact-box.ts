@@ -11,7 +11,7 @@ import {createValidatedTextBox} from "../text-box.js";
 
 export interface FactBox {
   readonly element: HTMLElement;
-  readonly message: HTMLElement;
+  readonly messages: readonly HTMLElement[];
   readonly show: (input: FactInput, currency: Currency) => void;
 }
 
@@ -46,6 +46,7 @@ export function createFactBox(
     }
   );
   const unit = el("small", "");
+  const warning = el("small", {class: "message", role: "alert"});
   if (min >= 0) box.control.inputMode = "decimal";
 
   function show(next: FactInput, currency: Currency): void {
@@ -55,11 +56,12 @@ export function createFactBox(
     box.control.ariaLabel = input.unit.startsWith(USD.code) ? `${input.label} (${currency.code})` : input.label;
     box.control.placeholder = assumed === undefined ? "" : formatNumber(assumed);
     box.write(formatNumberCell(input.entered && money.toShown(input.entered)));
+    setText(warning, input.warning ? `${input.warning}.` : "");
     const symbol = formatCurrencyAmount(0, currency).slice(0, -1).trim();
     setText(
       unit,
       input.unit.replace(USD.code, () => symbol)
     );
   }
-  return {element: el("label", "fact-box screen-only", box.control, unit), message: box.message, show};
+  return {element: el("label", "fact-box screen-only", box.control, unit), messages: [box.message, warning], show};
 }

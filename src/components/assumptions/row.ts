@@ -112,7 +112,7 @@ export function createFactRow(id: FactId, store: ScenarioStore): FactRow {
     });
     if (filter) query.after(box.element);
     else inputs.append(box.element);
-    messages.append(box.message);
+    messages.append(...box.messages);
     return box;
   }
 

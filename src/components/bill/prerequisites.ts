@@ -2,7 +2,7 @@
 
 import {groups, sum} from "d3-array";
 import {countPrerequisite, listPrerequisites} from "../../lib/analyses/bom/prerequisites.js";
-import {describeVmManagerSize, locateVmManagers} from "../../lib/analyses/bom/vm-managers.js";
+import {describeUnpriced, describeVmManagerSize, locateVmManagers} from "../../lib/analyses/bom/vm-managers.js";
 import {formatNumber, upperFirst} from "../../lib/common/text/format.js";
 import {canPriceVmManagers, pricesVmManagers} from "../../lib/inputs/scenario/vm-managers.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
@@ -31,7 +31,8 @@ export function renderPrerequisites(plan: Plan): HTMLElement {
         scenario.regions.length > 1 && `: ${locateVmManagers(same)}`,
         ". The largest size manages up to ",
         limit,
-        " VMs"
+        " VMs",
+        pricesVmManagers(scenario) && describeUnpriced(same) && `. It is priced${describeUnpriced(same)}`
       ),
       Cost:
         index === 0 && canPriceVmManagers(scenario)

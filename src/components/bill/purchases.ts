@@ -2,13 +2,13 @@
 
 import {sum} from "d3-array";
 import {
-  countNetworkEquipment,
   formatFullestResource,
   formatPurchaseQuantity,
   type HardwarePurchase,
   hasOwnedPurchases,
   isHardwarePurchase,
   type LicensePurchase,
+  listNetworkEquipment,
   listPurchaseNotes,
   listPurchases,
   type Purchase
@@ -190,7 +190,7 @@ function describeDeadline({forecast}: PurchaseTableState): string {
 }
 
 function describeNetworkEquipment(purchases: readonly Purchase[]): string {
-  const regions = purchases.flatMap((purchase) => (purchase.kind === "server" ? countNetworkEquipment(purchase) : []));
+  const regions = listNetworkEquipment(purchases);
   const cards = sum(regions, (region) => region["network-cards"]);
   const switches = sum(regions, (region) => region.switches);
   const cables = sum(regions, (region) => region.cables);

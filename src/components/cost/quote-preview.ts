@@ -15,7 +15,7 @@ import type {PriceBook} from "../../lib/inputs/catalog/price-books.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {getInputUnit, nameCurrency} from "../../lib/inputs/scenario/input-units.js";
 import {MAX_SERVER_USD, serverPartRanges} from "../../lib/inputs/scenario/server-spec.js";
-import {openImportPreview} from "../import-preview.js";
+import {openColumnPreview} from "../imports/column-preview.js";
 import {changeScenario} from "../page-scenario.js";
 
 /** Opens a dialog that previews a vendor's server quote, and lets the user apply its prices to the scenario. */
@@ -26,11 +26,11 @@ export function openVendorQuoteImportPreview(
   book: PriceBook,
   tables: InventoryImportLookupTables
 ): void {
-  openImportPreview({
+  openColumnPreview({
     fileName,
     list: "quote",
     applyLabel: "Use this server",
-    inspect: ({columns}) => ({layout: detectInventoryFormatAndColumns(text, "quote", tables, {columns}).layout}),
+    inspect: ({columns}) => detectInventoryFormatAndColumns(text, "quote", tables, {columns}),
     read({columns}) {
       const quote = parseVendorQuote(text, book, tables, {columns, scenario});
       if (!quote) throw new Error("is not a quote without its description and unit price columns");

@@ -4,6 +4,7 @@ import {MAX_DECISION_RATIONALE_LENGTH} from "../../lib/analyses/compare/comparis
 import {identifyDecision, isDecisionFor, type MemoText} from "../../lib/analyses/compare/workbook.js";
 import {createButton, el, setText} from "../dom.js";
 import {findScenarioStore, getScenarioStore} from "../page-scenario.js";
+import {readTabStorage, writeTabStorage} from "../state/browser-storage.js";
 import {TYPING_PAUSE_MS} from "../text-box.js";
 import type {DecisionMemoState} from "./follow-memo.js";
 
@@ -104,8 +105,9 @@ export function createDecisionRationaleInput(): HTMLElement & {readonly value: s
 const NEARLY_FULL = 0.8;
 
 /**
- * Saves a box's text twice a second while it is typed, so that a reload keeps it, and makes the whole edit one undo step. Returns the
- * note that shows the length limit.
+ * Saves a box's text twice a second while it is typed, and makes the whole edit one undo step. Browsers limit how often
+ * the address can change, so a draft in the tab's storage keeps the last keys for a reload. Returns the note that shows
+ * the length limit.
  *
  * @param isReady whether the text can be saved before the user leaves the box
  */
@@ -113,12 +115,15 @@ function saveWhileTyping(box: HTMLTextAreaElement, read: () => Partial<MemoText>
   const limit = el("small", {role: "status"});
   let timer: NodeJS.Timeout | undefined;
   let endTyping: ((isAccepted: boolean) => void) | undefined;
+  const draftKey = `draft.${box.id}`;
+  restoreDraft(draftKey);
 
   box.addEventListener("input", () => {
     const {length} = box.value;
     setText(limit, length < NEARLY_FULL * box.maxLength ? "" : `${length} of ${box.maxLength} characters. `);
     endTyping ??= findScenarioStore()?.beginTyping();
     timer ??= setTimeout(save, TYPING_PAUSE_MS);
+    writeTabStorage(draftKey, JSON.stringify(read()));
   });
 
   function save(): void {
@@ -132,10 +137,22 @@ function saveWhileTyping(box: HTMLTextAreaElement, read: () => Partial<MemoText>
     findScenarioStore()?.setMemo(read());
     endTyping?.(true);
     endTyping = undefined;
+    writeTabStorage(draftKey, "");
   }
   box.addEventListener("change", finish);
   box.addEventListener("blur", () => endTyping && finish());
   return limit;
+}
+
+/** Applies the text that was being typed when the page was reloaded. Any other visit can be for another plan. */
+async function restoreDraft(key: string): Promise<void> {
+  const draft = readTabStorage(key);
+  if (!draft) return;
+
+  const store = await getScenarioStore();
+  const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
+  writeTabStorage(key, "");
+  if (navigation?.type === "reload") store.setMemo(JSON.parse(draft));
 }
 
 async function followMemo(show: (memo: MemoText) => void): Promise<void> {

@@ -1,58 +1,25 @@
 // Builds the File menu in the site header.
 
 import {formatMemo} from "../../lib/analyses/compare/workbook.js";
-import {getErrorMessage} from "../../lib/common/text/parse.js";
-import {type ScenarioInput, scenarioFields} from "../../lib/inputs/scenario/fields.js";
-import {hasTable, isManifest, isYaml} from "../../lib/inputs/scenario/file-kinds.js";
-import {
-  type ParsedScenarioQuery,
-  parseSavedScenarioQuery,
-  type ScenarioWithAlternatives
-} from "../../lib/inputs/scenario/link.js";
+import {parseSavedScenarioQuery} from "../../lib/inputs/scenario/link.js";
 import {findResult} from "../../lib/inputs/scenario/saved-result.js";
 import {completeScenario, pickChosenFields} from "../../lib/inputs/scenario/scenario.js";
 import {createButton} from "../dom.js";
-import {
-  createDropdownMenu,
-  createFilePickerButton,
-  downloadFile,
-  formatDownloadFileName,
-  readUploadedText
-} from "../files.js";
-import {isListFile, openFleetTable} from "../fleet/open.js";
+import {createDropdownMenu, createFilePickerButton, downloadFile, formatDownloadFileName} from "../files.js";
 import {printCompletePage} from "../print.js";
+import type {OpenWorkbook} from "../read-files.js";
 import {readLastPlan} from "../state/browser-storage.js";
 import {openOtherPlan} from "../state/live-plan.js";
 import {recordWorkbook} from "../state/results.js";
 import {readSiteComparison, readSitePlan} from "../state/site-plan.js";
-import {readSavedPriceBook, savePriceBook} from "../state/storage.js";
 import type {ScenarioStore} from "../state/store.js";
 import {isSavedWebPage} from "../state/today.js";
 import {formatShareUrl, isServedLocally} from "../state/url.js";
+import {openFiles} from "./open-files.js";
 
-const loadFileFormat = () => import("../../lib/inputs/scenario/file.js");
-
-/**
- * Creates the File menu. The `open` callback must open a workbook and report any parsing errors.
- */
-export function createFileMenu(
-  store: ScenarioStore,
-  open: (opened: ParsedScenarioQuery, message: string) => Promise<void>
-): HTMLElement {
+/** Creates the File menu. */
+export function createFileMenu(store: ScenarioStore, open: OpenWorkbook): HTMLElement {
   const {catalog} = store;
-
-  async function openFile(file: File): Promise<void> {
-    try {
-      const text = isListFile(file) ? undefined : await readUploadedText(file);
-      if (text === undefined || isClusterList(text)) return openFleetTable(store, file);
-
-      const json = isYaml(text) ? (await import("../../importers/scenario-yaml.js")).convertYamlScenario(text) : text;
-      const parsed = (await loadFileFormat()).parseScenarioFile(json, catalog);
-      await open({...parsed, input: importBook(parsed), problems: []}, `Opened ${file.name}.`);
-    } catch (error) {
-      store.notify(`${file.name}: ${getErrorMessage(error)}. No settings were changed.`);
-    }
-  }
 
   const lastLink = readLastPlan();
   const restoreLast = () =>
@@ -65,7 +32,7 @@ export function createFileMenu(
   const siteCommands = [
     ...(isServedLocally() ? [webPage, link] : [link, webPage]),
     save,
-    createFilePickerButton("Open file", "Scenario file", openFile),
+    createFilePickerButton("Open file", "Scenario file", (file) => openFiles(store, open, [file])),
     ...(lastLink ? [createButton("Restore last plan", restoreLast)] : [])
   ];
   return createCommandMenu(
@@ -75,21 +42,6 @@ export function createFileMenu(
     createButton("Redo", () => store.redo()),
     createButton("Reset all settings", () => resetSettings(store))
   );
-}
-
-/** Recognizes manifests, a tool's report, a JSON list of records, and a table whose first line has a heading for names. */
-const isClusterList = (text: string): boolean =>
-  isManifest(text) || hasTable(text) || /^\s*(?:\[\s*\{|[^{:<#\n]*\bname\b[^:\n]*\n)/i.test(text);
-
-/** Stores the price book of a saved web page. Another book with its name stays, because other plans may use it. */
-function importBook({input, book}: ScenarioWithAlternatives): ScenarioInput {
-  if (!book) return input;
-  for (let copy = 1; ; copy++) {
-    const name = copy > 1 ? `${book.name.slice(0, scenarioFields.ownBook.maxLength - 6)} (${copy})` : book.name;
-    const stored = readSavedPriceBook(name);
-    if (!stored) savePriceBook(name, book.text);
-    if (!stored || stored === book.text) return {...input, ownBook: name};
-  }
 }
 
 /** A team's plan is also the baseline, or it would look like a what-if. */
@@ -117,7 +69,7 @@ async function saveFile(store: ScenarioStore): Promise<void> {
   const {input, comparison} = await recordWorkbook(store, "file");
   // A saved web page has no memo, so it passes on the options that it was saved with.
   const compared = [readSiteComparison() || comparison, formatMemo(store.memo)].filter(Boolean).join("&");
-  const {formatScenarioFile} = await loadFileFormat();
+  const {formatScenarioFile} = await import("../../lib/inputs/scenario/file.js");
   downloadFile(name, formatScenarioFile(pickChosenFields(input, catalog), findResult(input, catalog), compared));
   store.notify(`Saved as ${name}.`);
 }

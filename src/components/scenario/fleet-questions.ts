@@ -377,7 +377,7 @@ function createPriceQuestion(
       if (!boxes[index]) {
         boxes.push(box);
         answer.append(box.element);
-        messages.append(box.message);
+        messages.append(...box.messages);
       }
       box.show(input, getDisplayCurrency(scenario));
     }

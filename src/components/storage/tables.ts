@@ -132,7 +132,8 @@ function renderRtt({id, rttMs, maxRttMs}: NetworkRow): HTMLElement | string {
 
 /** Separates a link's name from its region. Between two regions, that is the end away from the `hub`. */
 function nameLink({kind, link, from, to}: NetworkRow, hub: string | undefined): Omit<RegionalRow, "cells"> {
-  if (kind === "regions" && from !== hub) return {region: from, name: (regions) => ({Link: `${regions} → ${to}`})};
+  if (kind === "regions" && from !== hub && from !== to)
+    return {region: from, name: (regions) => ({Link: `${regions} → ${to}`})};
 
   // The name of any other link ends with its region.
   const region = kind === "regions" ? to : from;

@@ -43,7 +43,7 @@ interface DerivedRegions {
 /** Reads the region and provider columns of a table. */
 export function locateRows(
   clusters: readonly ImportedClusterProfile[],
-  table: ParsedInventoryTable,
+  table: Pick<ParsedInventoryTable, "has">,
   tables: InventoryImportLookupTables,
   options: InventoryImportOptions
 ): FleetLocation {
@@ -133,7 +133,7 @@ function startWithLargest(regions: readonly Region[]): Region[] {
 /** Reads the providers and regions that Kubernetes objects name. Unlike a column, a provider applies without regions. */
 export function locateObjects(
   clusters: readonly ImportedClusterProfile[],
-  table: ParsedInventoryTable,
+  table: Pick<ParsedInventoryTable, "has">,
   tables: InventoryImportLookupTables,
   {scenario = {}, suggestsFlags}: InventoryImportOptions
 ): FleetLocation {

@@ -10,11 +10,17 @@ import {
   getClusterProfileFieldMinimum,
   isMeanField
 } from "../../lib/inputs/scenario/parse.js";
-import type {ParsedInventoryRow, ParsedInventoryTable} from "../table/list.js";
+import {CellError} from "../table/cell-numbers.js";
+import type {ColumnToFieldMapping, MappedTable} from "../table/column-mapping.js";
 import {namesExternal, namesSelfManaged} from "./control-plane-types.js";
 import {isServiceCell} from "./managed.js";
-import type {FleetTable} from "./read-list.js";
-import {groupByCluster, isControlPlaneRow} from "./reshape.js";
+import {type FleetRow, groupByCluster} from "./reshape.js";
+
+/** The rows of a list as clusters, groups or pools, each with its size per cluster. */
+interface FleetTable extends MappedTable {
+  readonly rows: readonly FleetRow[];
+  readonly has: (field: string) => boolean;
+}
 
 /**
  * A group of same-size clusters from an imported cluster list. If the list's control plane machine count is missing or
@@ -23,7 +29,11 @@ import {groupByCluster, isControlPlaneRow} from "./reshape.js";
 export interface ImportedClusterProfile {
   readonly profile: ClusterProfile;
   /** The row of the list, or the first row of a cluster that has one per node pool. */
-  readonly row: ParsedInventoryRow;
+  readonly row: FleetRow;
+  /** The machines per cluster that each of its pools or nodes has. */
+  readonly parts?:
+    | readonly {readonly index: number; readonly machines: number; readonly isControlPlane: boolean}[]
+    | undefined;
   /** The final name of its region, once the list's places are resolved. It is "" if the row names none. */
   readonly region?: string;
   readonly assumption: "assumed" | "added" | "external" | "mismatch" | undefined;
@@ -44,7 +54,7 @@ const INSTANCE_TYPE =
   /^(?:Standard_[A-Z]\w+|[a-z]\d[a-z-]*\.(?:\d*x?large|medium|small|metal)|[a-z]\d[a-z]?-(?:standard|high[a-z]+|custom)-\d\S*)$/;
 
 /** Returns the control plane machines that a row's provider implies, or `undefined` if it implies no count. */
-function inferControlPlaneMachines({cell, isManaged}: ParsedInventoryRow, scenario: ScenarioInput): number | undefined {
+function inferControlPlaneMachines({cell, isManaged}: FleetRow, scenario: ScenarioInput): number | undefined {
   if (namesSelfManaged(cell("provider"))) return getSelfManagedControlPlaneMachines(scenario);
   return isManaged || namesExternal(cell("provider")) ? 0 : undefined;
 }
@@ -53,9 +63,15 @@ const isHosted = ({hostedControlPlanes = "managed"}: ScenarioInput) => hostedCon
 
 /**
  * Converts the rows of an imported cluster list to cluster sizes (profiles), one per row. If the rows are node pools,
- * it combines the pools of each cluster. Throws if a count is invalid.
+ * it combines the pools of each cluster.
+ *
+ * @param attempt Reads some rows, or leaves them open and returns nothing if a count is invalid.
  */
-export function convertRowsToClusterProfiles(table: FleetTable, scenario: ScenarioInput): ImportedClusterProfile[] {
+export function convertRowsToClusterProfiles(
+  table: FleetTable,
+  scenario: ScenarioInput,
+  attempt: <Result>(rows: readonly FleetRow[], read: () => Result[]) => Result[]
+): ImportedClusterProfile[] {
   const {rows, has, tool} = table;
   const assumed = tool?.service ? 0 : getAssumedControlPlaneMachines(scenario);
 
@@ -75,33 +91,35 @@ export function convertRowsToClusterProfiles(table: FleetTable, scenario: Scenar
     !has("controlPlaneReplicas") &&
     !table.source.isFromObjects &&
     !scenario.controlPlaneMachines;
-  const mayBeCloudPools = hasPools && !rows.some((row) => isControlPlaneRow(row, "nodePool"));
-  const isManaged = ({cells}: ParsedInventoryRow) =>
+  const mayBeCloudPools = hasPools && !rows.some((row) => row.isControlPlane);
+  const isManaged = ({cells}: FleetRow) =>
     cells.some((cell) => isServiceCell(cell) || (mayBeCloudPools && INSTANCE_TYPE.test(cell)));
-  const getControlPlane = (row: ParsedInventoryRow) => {
+  const getControlPlane = (row: FleetRow) => {
     const inferred = inferControlPlaneMachines(row, scenario) ?? (listsOnlyWorkers && isManaged(row) ? 0 : undefined);
     return {machines: inferred ?? assumed, isPods: inferred === undefined ? replicasArePods : inferred === 0};
   };
   if (!hasPools)
-    return rows.map((row) => {
+    return rows.flatMap((row) => {
       const {machines, isPods} = getControlPlane(row);
-      return interpretRow(row, table, machines, isPods);
+      const parts = row.nodes?.map(({index, isControlPlane}) => ({index, machines: 1, isControlPlane}));
+      return attempt(row.nodes ?? [row], () => [Object.assign(interpretRow(row, table, machines, isPods), {parts})]);
     });
 
   const hasOwnControlPlanes = !tool?.service && !has("controlPlaneMachines") && !has("controlPlaneReplicas");
-  const countNodes = (pool: ParsedInventoryRow) =>
-    parseCount(pool, "workers", has("workers") ? "workers" : "machines") ?? 0;
-  return groupByCluster(rows, "nodePool").map((all) => {
-    const first = all[0] as ParsedInventoryRow;
+  const countNodes = (pool: FleetRow) => parseCount(pool, "workers", has("workers") ? "workers" : "machines") ?? 0;
+  const joinPools = (all: readonly FleetRow[]): ImportedClusterProfile => {
+    const first = all[0] as FleetRow;
     // Only the name of a pool must be unique, and not its role or instance type.
     const isNamed = tool || /pool|group/i.test(first.getHeading("nodePool"));
     const duplicate = isNamed && groups(all, ({cell}) => cell("nodePool")).find(([, same]) => same.length > 1)?.[1][1];
     if (duplicate)
-      throw new Error(
-        `${duplicate.place}: the node pool "${duplicate.cell("nodePool")}" of "${first.name}" is listed twice`
+      throw new CellError(
+        duplicate,
+        table.columns.find(({field}) => field === "nodePool") as ColumnToFieldMapping,
+        `lists the node pool "${duplicate.cell("nodePool")}" of "${first.name}" twice`
       );
 
-    const controlPools = all.filter((pool) => hasOwnControlPlanes && isControlPlaneRow(pool, "nodePool"));
+    const controlPools = all.filter((pool) => hasOwnControlPlanes && pool.isControlPlane);
     const pools = all.filter((pool) => !controlPools.includes(pool));
     const {machines, isPods} = getControlPlane(first);
     const own = Math.min(sum(controlPools, countNodes), clusterProfileFieldMaximums.controlPlaneMachines);
@@ -119,12 +137,24 @@ export function convertRowsToClusterProfiles(table: FleetTable, scenario: Scenar
       workers: sum(all, countNodes) - own,
       machineDeployments: pools.length
     };
-    return {profile, row: first, assumption: listed === undefined ? (machines ? "added" : "external") : undefined};
-  });
+    const parts = all.map((pool) => ({
+      index: pool.index,
+      machines: countNodes(pool),
+      isControlPlane: controlPools.includes(pool)
+    }));
+    return {
+      profile,
+      row: first,
+      parts,
+      assumption: listed === undefined ? (machines ? "added" : "external") : undefined
+    };
+  };
+  const valid = rows.flatMap((pool) => attempt([pool], () => (countNodes(pool) >= 0 ? [pool] : [])));
+  return groupByCluster(valid, "nodePool").flatMap((all) => attempt(all, () => [joinPools(all)]));
 }
 
 function parseCount(
-  {number, getHeading}: ParsedInventoryRow,
+  {number, getHeading}: FleetRow,
   key: ClusterProfileNumericField,
   field: string = key
 ): number | undefined {
@@ -132,13 +162,13 @@ function parseCount(
   return number(field, {integer, min: getClusterProfileFieldMinimum(key), max: clusterProfileFieldMaximums[key]});
 }
 
-function findControlPlaneField({cell}: ParsedInventoryRow, {has}: ParsedInventoryTable): string {
+function findControlPlaneField({cell}: FleetRow, {has}: FleetTable): string {
   return has("controlPlaneReplicas") && !cell("controlPlaneMachines") ? "controlPlaneReplicas" : "controlPlaneMachines";
 }
 
 function interpretRow(
-  row: ParsedInventoryRow,
-  table: ParsedInventoryTable,
+  row: FleetRow,
+  table: FleetTable,
   assumed: number,
   replicasArePods: boolean
 ): ImportedClusterProfile {

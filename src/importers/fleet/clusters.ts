@@ -1,7 +1,9 @@
-// Imports the user's list of workload clusters and converts it to cluster profiles.
+// Converts the counted rows of a fleet list to the plan's settings: cluster profiles, regions and growth.
 
 import {groups, sort} from "d3-array";
+import type {MessageParams} from "../../lib/common/text/message-template.js";
 import {quoteForMessage} from "../../lib/common/text/parse.js";
+import type {MessageKey} from "../../lib/inputs/catalog/messages.js";
 import type {ClusterProfile} from "../../lib/inputs/scenario/field-kinds.js";
 import {type ScenarioInput, scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import {listRowChanges} from "../../lib/inputs/scenario/fleet/describe-edits.js";
@@ -13,96 +15,47 @@ import {sumClustersAndMachinesInProfiles} from "../../lib/inputs/scenario/parse.
 import {CellError} from "../table/cell-numbers.js";
 import type {ColumnToFieldMapping} from "../table/column-mapping.js";
 import {IGNORE_COLUMN} from "../table/fields.js";
-import type {
-  DetectedFormatAndColumnMapping,
-  ImportChoices,
-  InventoryImportOptions,
-  InventoryImportResult,
-  ParsedInventoryRow
-} from "../table/list.js";
-import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "../table/messages.js";
-import {rememberChoices} from "./choices.js";
+import type {DetectedFormatAndColumnMapping, InventoryImportOptions, InventoryImportResult} from "../table/list.js";
+import {describeAnnotatedCells} from "../table/list.js";
+import {
+  formatInventoryImportMessage,
+  type InventoryImportLookupTables,
+  listQuotedRowNames,
+  quoteHeadings
+} from "../table/messages.js";
+import type {RawImportedTableRow} from "../table/raw-table.js";
+import {DEFAULT_MACHINES} from "./apply-reading.js";
 import {locateObjects, locateRows} from "./cluster-regions.js";
 import type {ImportedClusterProfile} from "./cluster-rows.js";
-import {convertRowsToClusterProfiles, getSelfManagedControlPlaneMachines} from "./cluster-rows.js";
+import {getSelfManagedControlPlaneMachines} from "./cluster-rows.js";
+import type {Column} from "./columns.js";
 import {formatControlPlaneType} from "./control-plane-types.js";
+import {checkTotals, listUnusedCounts} from "./doubts.js";
 import type {ClusterEntry, ClusterList} from "./fleet-rows.js";
 import {tabulateClusters} from "./fleet-rows.js";
 import {describeImportedFleet, type ImportedFleet} from "./imported-fleet.js";
-import {describeUncountable} from "./map-list.js";
-import {type Ambiguity, createQuestion, mergeChoices, OpenQuestionError, type Question} from "./questions.js";
-import {type FleetTable, readFleetTable} from "./read-list.js";
 import {mergeSpellings, unescapeFormula} from "./region-spellings.js";
+import type {FleetRow} from "./reshape.js";
 import {placeClusters} from "./sites.js";
 import {restoreSpreadRows} from "./spread-rows.js";
 import {type FleetPart, readTargets} from "./targets.js";
-import {type FleetFile, type FleetSource, mapFleetFile} from "./workbook.js";
+import type {FleetFile} from "./workbook.js";
 
 export interface ClusterListResult extends InventoryImportResult<ClusterProfile[]> {
   readonly settings?: ScenarioInput;
   readonly fleet: ImportedFleet;
-  /** The questions that the list raises, each with the answer that was used. */
-  readonly questions: readonly Question[];
-  /** The headings of the counts in which a cell such as "n/a" was read as 0. */
-  readonly zeroed: readonly string[];
 }
 
-/**
- * Parses a list of clusters, groups, node pools or nodes into cluster profiles, with notes on how it was read.
- *
- * @throws OpenQuestionError if the list has two meanings, or Error if it is invalid. The caller should prefix the message
- *   with the file name.
- */
-export function parseClusterList(
-  contents: FleetSource,
-  tables: InventoryImportLookupTables,
-  options: InventoryImportOptions = {}
-): ClusterListResult {
-  const count = (choices: ImportChoices) => {
-    const answered = mergeChoices(options, choices);
-    const parts = readParts(mapFleetFile(contents, tables, answered), tables, answered);
-    return describeTotals(
-      parts.flatMap(({clusters}) => clusters),
-      tables
-    );
-  };
-  const questions: Question[] = [];
-  const ask = (ambiguity: Ambiguity | undefined) => {
-    if (!ambiguity) return;
-    const question = createQuestion(ambiguity, count);
-    if (ambiguity.chosen === undefined) throw new OpenQuestionError(question, tables);
-    questions.push(question);
-  };
-
-  const file = mapFleetFile(contents, tables, options);
-  for (const ambiguity of [file.ambiguity, ...file.lists.flatMap(({ambiguities}) => ambiguities)]) ask(ambiguity);
-  const parts = readParts(file, tables, options);
-  for (const {table} of parts) ask(table.ambiguity);
-
-  const isDecoded = typeof contents !== "string" && "encoding" in contents;
-  const choices = file.lists.reduce<ImportChoices>((all, list) => mergeChoices(all, list.choices), {
-    sheets: file.isChosen ? file.sheets : undefined,
-    encoding: isDecoded ? options.encoding : undefined
-  });
-  const converted = convertParts(parts, file, choices, tables, options);
-  return {...converted, questions: [...questions, ...converted.questions]};
-}
-
-/** @throws Error if a table has no counts, or an invalid cell */
-function readParts(
-  {lists}: FleetFile,
-  tables: InventoryImportLookupTables,
-  options: InventoryImportOptions
-): FleetPart[] {
-  return lists.map((list) => {
-    if (!list.hasRequiredFields) throw new Error(describeUncountable(list, tables));
-    const table = readFleetTable(list, tables, options);
-    return {list, table, clusters: convertRowsToClusterProfiles(table, options.scenario ?? {})};
-  });
+/** What is known about a list besides its rows. */
+interface Remarks {
+  readonly notes: readonly string[];
+  readonly lost: readonly string[];
+  /** The reading for the plan to remember. */
+  readonly stored: string | undefined;
 }
 
 /** Lists the columns of several tables, with each heading once. */
-export function joinLayouts(layouts: readonly DetectedFormatAndColumnMapping[]): DetectedFormatAndColumnMapping {
+function joinLayouts(layouts: readonly DetectedFormatAndColumnMapping[]): DetectedFormatAndColumnMapping {
   const byHeading = groups(
     layouts.flatMap(({columns}) => columns),
     ({heading}) => heading
@@ -113,18 +66,57 @@ export function joinLayouts(layouts: readonly DetectedFormatAndColumnMapping[]):
   };
 }
 
-function joinTables(parts: readonly FleetPart[]): FleetTable {
-  const all = parts.map(({table}) => table);
+/** Returns the notes on how a table's cells were read, and the warnings about its totals. */
+function describePart(
+  {list, reading, results, lacksSizes, notes}: FleetPart,
+  tables: InventoryImportLookupTables
+): {notes: string[]; warnings: string[]} {
+  const {set, source, kind, totalRows, tool} = list;
+  if (source.isFromObjects) return {notes: [], warnings: []};
+
+  const describe = (id: MessageKey<"clusters">, params: MessageParams) =>
+    formatInventoryImportMessage(tables, `clusters/${id}`, params);
+  const usedRows = source.rows.filter((_, index) => results[index]?.state === "counted");
+  const used = list.columns.filter(({field}) => field !== IGNORE_COLUMN);
+  const merged = used.filter(({heading}) => reading.columns?.[heading]?.fillsDown);
+  const numbers = used.flatMap(({heading, index}) => {
+    const texts = new Set(usedRows.map(({cells}) => cells[index] ?? ""));
+    const readings = Object.entries(reading.columns?.[heading]?.values ?? {}).flatMap(([text, meaning]) =>
+      typeof meaning === "number" && texts.has(text) && (meaning || /\w/.test(text))
+        ? `${quoteForMessage(text)} as ${meaning}`
+        : []
+    );
+    return readings.length ? formatInventoryImportMessage(tables, "annotated", {heading, readings}) : [];
+  });
+  const unused = list.isToolOutput ? [] : listUnusedCounts(set);
+  const hasRegions = set.find("region") ?? Object.values(reading.columns ?? {}).some(({region}) => region);
   return {
-    ...(all[0] as FleetTable),
-    source: {...(all[0] as FleetTable).source, omissions: all.flatMap(({source}) => source.omissions ?? [])},
-    has: (field) => all.some(({has}) => has(field)),
-    layout: joinLayouts(all.map(({layout}) => layout)),
-    emptySites: all.flatMap(({emptySites}) => emptySites),
-    notes: [...new Set(all.flatMap(({notes}) => notes))],
-    warnings: all.flatMap(({warnings}) => warnings)
+    notes: [
+      ...notes,
+      ...used.flatMap((column) => describeAnnotatedCells(usedRows, column, "classes", tables)),
+      ...numbers,
+      ...(kind === "node" ? [describe("nodes", {heading: set.find("name")?.heading})] : []),
+      ...(merged.length ? [describe("merged-cells", {headings: quoteHeadings(merged)})] : []),
+      ...(unused.length ? [describe("unused-count", {names: quoteHeadings(unused)})] : []),
+      ...(hasRegions || list.isToolOutput || !set.listTexts().some(mayBeRegion)
+        ? []
+        : [describe("no-region-column", {})])
+    ],
+    warnings: [
+      ...(lacksSizes ? [describe("no-sizes", {machines: DEFAULT_MACHINES, command: tool?.commandWithCounts})] : []),
+      ...groups(totalRows, ({sheet}) => sheet).flatMap(([sheet, totals]) => {
+        const isOwn = (row: RawImportedTableRow) => row.sheet === sheet && !totalRows.has(row);
+        return checkTotals(
+          set,
+          {dataRows: source.rows.filter(isOwn), usedRows: usedRows.filter(isOwn), totalRows: totals},
+          tables
+        );
+      })
+    ]
   };
 }
+
+const mayBeRegion = ({subject, repeats}: Column): boolean => repeats && !subject;
 
 function describeTotals(clusters: readonly ImportedClusterProfile[], tables: InventoryImportLookupTables): string {
   const listed = clusters.map(({profile}) => profile).filter((row) => !isEmpty(row));
@@ -132,18 +124,27 @@ function describeTotals(clusters: readonly ImportedClusterProfile[], tables: Inv
   return formatInventoryImportMessage(tables, "clusters/totals", {...sumClustersAndMachinesInProfiles(listed)});
 }
 
-function convertParts(
+/** @throws Error if the fleet is empty or invalid */
+export function convertParts(
   parts: readonly FleetPart[],
   file: FleetFile,
-  choices: ImportChoices,
+  {notes: fileNotes, lost, stored}: Remarks,
   tables: InventoryImportLookupTables,
   options: InventoryImportOptions
 ): ClusterListResult {
   const {scenario = {}} = options;
-  const table = joinTables(parts);
-  const {layout} = table;
+  const layout = joinLayouts(parts.map(({list}) => list.layout));
+  const described = parts.map((part) => describePart(part, tables));
+  const table = {
+    source: {...(parts[0] as FleetPart).list.source, omissions: parts.flatMap(({list}) => list.source.omissions ?? [])},
+    has: (field: string) =>
+      parts.some(
+        ({list, clusters}) =>
+          list.set.find(field) ?? (field === "provider" && clusters.some(({row}) => row.cell(field)))
+      )
+  };
   const later = readTargets(parts, tables, options);
-  const notes = [...file.notes, ...table.notes];
+  const notes = [...fileNotes, ...new Set(described.flatMap(({notes}) => notes))];
   const interpreted = parts.flatMap(({clusters}) => clusters);
   const allRows = interpreted.map(({profile}) => profile);
   const totals = describeTotals(interpreted, tables);
@@ -175,7 +176,7 @@ function convertParts(
     if (profiles.length)
       notes.push(formatInventoryImportMessage(tables, `clusters/${id}`, {names: listQuotedRowNames(profiles)}));
 
-  const emptySites = table.emptySites.filter(({cell}) => cell("region")).map(toEmptySite);
+  const emptySites = parts.flatMap((part) => part.emptySites);
   const positions = new Map(parts.flatMap(({list}) => list.source.rows).map(({place}, position) => [place, position]));
   const inListOrder = sort([...nonEmpty, ...emptySites], ({row}) => positions.get(row.place));
   const sites = placeClusters(inListOrder, tables, options);
@@ -203,14 +204,14 @@ function convertParts(
     clusters: entries.map((entry) => ({...entry, group: groupNames.get(entry.group ?? "")})),
     hasCounts: table.has("clusters") && !table.source.isFromObjects,
     hasGrowth: table.has("growth") || later.growth !== undefined,
-    isGroupChosen: Object.values(choices.columns ?? {}).includes("group"),
+    isGroupChosen: parts.some(({list: {set}}) => set.list("group").some((column) => set.isFixed(column))),
     keepsShares: options.keepsShares ?? false
   };
   const fleet: ImportedFleet = {
     ...describeImportedFleet(
       placed,
       table.source,
-      {omissions, warnings: [...(file.warnings ?? []), ...table.warnings]},
+      {omissions, warnings: [...lost, ...(file.warnings ?? []), ...described.flatMap(({warnings}) => warnings)]},
       tables
     ),
     targets: later.targets,
@@ -220,8 +221,8 @@ function convertParts(
 
   const type = options.suggestsFlags ? undefined : fleet.controlPlaneType;
   const changesType = type && type !== (scenario.hostedControlPlanes ?? "managed");
-  const remembered = rememberChoices(table.source.isFromObjects ? {} : choices, scenario);
-  if (!remembered.isComplete) notes.push(formatInventoryImportMessage(tables, "clusters/not-remembered"));
+  const isStorable = stored !== undefined && stored.length <= scenarioFields.fleetReading.maxLength;
+  if (stored && !isStorable) notes.push(formatInventoryImportMessage(tables, "clusters/not-remembered"));
   const settings: ScenarioInput = {
     ...location.settings,
     ...(spread && {regions: spread.regions}),
@@ -229,7 +230,7 @@ function convertParts(
     ...addLocations(sites.locations, location.settings, scenario),
     ...readFleetGrowth(nonEmpty, layout.columns, scenario),
     ...later.settings,
-    ...remembered.settings
+    ...(stored !== undefined && {fleetReading: isStorable ? stored : ""})
   };
   if (changesType)
     notes.push(formatInventoryImportMessage(tables, "clusters/type", {type: formatControlPlaneType(type)}));
@@ -239,24 +240,15 @@ function convertParts(
   // A table's region column applies without setting the regions, if the plan has them already.
   if (location.unapplied && !hasRegionalProfiles({classes})) notes.push(location.unapplied);
   notes.push(...later.notes, ...rows.notes, ...listRowChanges(scenario.classes ?? [], classes));
-  const questions = later.question ? [later.question] : [];
   return {
     value: [...classes],
     notes,
     totals,
     layout,
     fleet,
-    questions,
-    zeroed: parts.flatMap((part) => part.table.zeroed ?? []),
     ...(Object.keys(others).length > 0 && {settings: others})
   };
 }
-
-const toEmptySite = (row: ParsedInventoryRow): ImportedClusterProfile => ({
-  profile: {name: row.name, clusters: 0, controlPlaneMachines: 0, workers: 0, machineDeployments: 0},
-  row,
-  assumption: undefined
-});
 
 /** Returns the locations of the imported regions. Those that the plan has already stay. */
 function addLocations(
@@ -294,7 +286,7 @@ function readFleetGrowth(
   columns: readonly ColumnToFieldMapping[],
   scenario: ScenarioInput
 ): ScenarioInput | undefined {
-  const read = (row: ParsedInventoryRow) => unescapeFormula(row.cell("fleetGrowth"));
+  const read = (row: FleetRow) => unescapeFormula(row.cell("fleetGrowth"));
   const [first, ...others] = clusters.map(({row}) => row).filter(read);
   if (!first) return undefined;
 

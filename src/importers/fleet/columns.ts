@@ -6,6 +6,7 @@ import {isNumericCell} from "../table/cell-numbers.js";
 import {type ColumnToFieldMapping, toStandardUnitFieldId} from "../table/column-mapping.js";
 import {IGNORE_COLUMN} from "../table/fields.js";
 import type {RawImportedTableRow} from "../table/raw-table.js";
+import {splitCell} from "./cell-parts.js";
 import {type Heading, isDetail, namesIdentifier, readHeading, toWords} from "./headings.js";
 
 export interface Column extends Heading {
@@ -35,8 +36,15 @@ export const namesControlPlane = (text: string): boolean =>
 export function describeColumn({heading, index}: ColumnToFieldMapping, rows: readonly RawImportedTableRow[]): Column {
   const cells = rows.map((row) => row.cells[index] ?? "");
   const filled = cells.filter((cell) => !PLACEHOLDER.test(cell));
-  const numbers = new Map(Array.from(new Set(cells), (cell) => [cell, estimateNumber(cell)]));
   const meaning = readHeading(heading);
+  // Below a heading that counts something, a cell that cannot be read is still a count. Its row will be open.
+  const isCount =
+    meaning.measure && !isDetail(meaning) && !/^(?:cluster|node|machine|server|host|vm)(?: name)?$/.test(meaning.words);
+  const estimate = (cell: string) => {
+    const number = estimateNumber(cell);
+    return Number.isNaN(number) && isCount ? estimateUnclearCount(cell, meaning) : number;
+  };
+  const numbers = new Map(Array.from(new Set(cells), (cell) => [cell, estimate(cell)]));
   const namesUnit =
     filled.length > 0 &&
     filled.every((cell) => /(?:^|\()(?:\d+(?: ?x)?|single)[ -](?:nodes?|masters?|cp|control)\b/i.test(cell));
@@ -67,6 +75,18 @@ export function estimateNumber(cell: string): number {
     ? cell
     : (readAnnotatedCell(cell, "machines", "classes") ?? readAnnotatedCell(cell, "clusters", "classes"));
   return Number(text?.replace(/^[~≈] ?| ?%$|^\d+ ?\/ ?|[.,'\s](?=\d{3}\b)/g, "").replace(",", "."));
+}
+
+/** Matches "50+", "ca. 50", ">50", "50-60" and "5.0E+01", but not a name, a date, a version or an address. */
+const UNCLEAR_COUNT = /^(?:[^\p{L}\d]{0,3}|\p{L}{2,6}\. )(\d{1,5})(?:\.\d+E\+\d+|-\d{1,5})?(?:$|[x+*?]| )/iu;
+
+function estimateUnclearCount(cell: string, {measure, words}: Heading): number {
+  // "Site" and "Role" name things, and "Sites" and "Workers" count them.
+  if (measure === "sites" || measure === "amount" ? !/^(?:count|qty|\S+s)$/.test(words) : /\bname$/.test(words))
+    return Number.NaN;
+  const parts = splitCell(cell);
+  if (parts?.some(({label}) => readHeading(label).isOtherQuantity)) return Number.NaN;
+  return parts ? sum(parts, ({count}) => count) : Number(UNCLEAR_COUNT.exec(cell)?.[1]);
 }
 
 /** Returns whether a column's cells could be counts: small whole numbers that are not years or serial numbers. */

@@ -23,7 +23,6 @@ export const SIZE_FIELDS: readonly string[] = ["machines", "workers", "otherMach
 const CLUSTER_PART = /^(?:zone|az|availability|pool|nodepool|node|group|rack)$/;
 /** Matches a control plane whose count does not say whether it is machines or pods. */
 const REPLICAS = /^(?:cp|control planes?|control plane (?:count|replicas))$/;
-const MAX_CONTROL_PLANE = 5;
 
 /** Returns whether the name column shows that each row is one cluster, or a part of one. */
 export function namesClusters(set: ColumnSet): boolean {
@@ -46,27 +45,6 @@ export function assignCounts(set: ColumnSet, title: string, geography: Geography
   set.assign("clusters", set.find("clusters") ? undefined : set.listNumbers().find(({words}) => words === "count"));
 }
 
-/**
- * Maps two columns that no heading explains, if the first holds only valid control plane sizes. That shape is the same
- * in every language.
- */
-export function guessRoles(set: ColumnSet): Column[] {
-  const bare = listBareCounts(set);
-  const [controlPlane, workers] = bare;
-  const isUnknown =
-    bare.length === 2 &&
-    bare.every(({measure, heading}) => !measure && !isEnvironment(heading) && /\p{L}/u.test(heading));
-  const holdsSizes =
-    controlPlane?.values.every((value) => [1, 3, 5].includes(value)) &&
-    controlPlane.values.filter((value) => value === 3).length > 2;
-  if (!isUnknown || !holdsSizes || set.find("clusters", "machines", "workers", "node", ...CONTROL_PLANE_FIELDS))
-    return [];
-
-  set.assign("controlPlaneMachines", controlPlane);
-  set.assign("workers", workers);
-  return bare;
-}
-
 const holdsMachines = ({values}: Column): boolean => values.some((value) => value > 0);
 
 /**
@@ -76,8 +54,10 @@ const holdsMachines = ({values}: Column): boolean => values.some((value) => valu
 export function listCounting(set: ColumnSet, measure: Measure): Column[] {
   const about = set.listFree().filter((column) => column.measure === measure && column.time !== "bound");
   const numeric = about.filter(({isNumeric}) => isNumeric);
-  // Without any number, a column about the control plane gives its type, and "Clusters" gives names.
-  const hasNumber = ({values, filled}: Column) => !filled.length || values.some((value) => value > 0);
+  // Without any number, a column about the control plane gives its type, and "Clusters" gives names unless another does.
+  const namesRows = set.find("name") !== undefined;
+  const hasNumber = ({values, filled, words}: Column) =>
+    !filled.length || values.some((value) => value > 0) || (words === "clusters" && namesRows);
   const isPlain = (column: Column) =>
     measure === "machines" || measure === "workers"
       ? isPlainCount(column)
@@ -102,17 +82,6 @@ const findAllNodes = (set: ColumnSet): Column | undefined =>
 /** Ranks the columns for one size. Beside a cluster count, a total more likely covers the row. */
 const rankSizes = (columns: readonly Column[]): Column[] =>
   rankColumns(columns, holdsMachines, ({words, isTotal}) => Number(words === "machines") - Number(isTotal));
-
-/** Lists the unused columns that repeat the heading of a used count, with other numbers. Both could be meant. */
-export function findTwins(set: ColumnSet): Column[] {
-  const twins = set.list("clusters", "machines", "workers").map((used) => {
-    const isTwin = ({heading, cells}: Column) =>
-      heading.toLowerCase().startsWith(`${used.heading.toLowerCase()} (`) && cells.join() !== used.cells.join();
-    const others = set.listNumbers().filter((column) => column.words === used.words && isTwin(column));
-    return set.isFixed(used) ? [] : [used, ...others];
-  });
-  return twins.find(({length}) => length > 1) ?? [];
-}
 
 /** Maps the columns of an exported fleet table that describe a row's pools, its largest cluster and its region's share. */
 function assignPoolCounts(set: ColumnSet): void {
@@ -165,11 +134,8 @@ function assignRoles(set: ColumnSet): void {
       : rankColumns(parts, holdsMachines, isPlainCount);
   };
 
-  // k3s and RKE2 call their control plane nodes servers.
-  const hasAgents = set.all.some(({words, isNumeric}) => isNumeric && /\bagents?\b/.test(words));
-  const servers = set.listNumbers().filter(({words}) => hasAgents && /^servers?(?: nodes| count)?$/.test(words));
   if (!set.find(...CONTROL_PLANE_FIELDS))
-    for (const column of choose([...perClusterFirst("controlPlane"), ...servers]))
+    for (const column of choose(perClusterFirst("controlPlane")))
       set.assign(REPLICAS.test(column.words) && !isPivot ? "controlPlaneReplicas" : "controlPlaneMachines", column);
   // A list can give some control planes as machines, and others as replicas.
   if (set.list(...CONTROL_PLANE_FIELDS).length === 1 && !set.isFixed(set.find(...CONTROL_PLANE_FIELDS) as Column)) {
@@ -188,13 +154,6 @@ function assignRoles(set: ColumnSet): void {
       !whole.length && found.length === 1 && findAllNodes(set) && !/agent|compute/.test(found[0]?.words ?? "");
     if (!isPart) set.assign("workers", ...choose(whole.length ? whole : found));
   }
-
-  // Beside a control plane, each kind of node that is not a total is a kind of worker.
-  const kinds = listCounting(set, "machines").filter(
-    (column) => column.qualifier && namesNodes(column) && !column.per && !column.isTotal
-  );
-  if (!set.find("workers", "machines") && set.find(...CONTROL_PLANE_FIELDS) && !isPivot)
-    if (!listCounting(set, "machines").some(({qualifier}) => !qualifier)) set.assign("workers", kinds[0]);
 
   if (set.list("workers").length === 1) set.assign("otherMachines", ...findOtherRoles(set));
 }
@@ -235,16 +194,8 @@ function assignTotalNodes(set: ColumnSet): void {
   const found = all.some(namesNodes) ? all.filter((column) => namesNodes(column) || column.isTotal) : all;
   const counts = set.list("clusters");
 
-  const workers = set.list("workers", "otherMachines");
-  if (workers.length) {
-    const leavesControlPlane = ({values}: Column) =>
-      values.every((value, row) => {
-        const rest = value - sum(workers, (column) => column.values[row]);
-        return rest >= 0 && rest <= MAX_CONTROL_PLANE;
-      });
-    const totals = [...found, ...set.listNumbers().filter(({isTotal, measure}) => isTotal && measure === "amount")];
-    const total = set.find(...CONTROL_PLANE_FIELDS) ? undefined : totals.find(leavesControlPlane);
-    set.assign("machines", total ?? findAllNodes(set));
+  if (set.find("workers", "otherMachines")) {
+    set.assign("machines", findAllNodes(set));
     return;
   }
 
@@ -262,9 +213,13 @@ function assignTotalNodes(set: ColumnSet): void {
         whole.find(({per}) => per) ??
         rankSizes(whole)[0]
     );
-  else if (!counts.length && !namesClusters(set) && parts.every(({qualifier}) => isEnvironment(qualifier)))
-    set.assign("machines", ...parts);
-  else if (parts.length === 1 || parts.every(namesNodes)) {
+  // Beside a control plane, or without a cluster's name, the kinds of node could also be workers or further clusters.
+  else if (
+    parts.length === 1 ||
+    (parts.every(namesNodes) &&
+      !set.find(...CONTROL_PLANE_FIELDS) &&
+      (counts.length || namesClusters(set) || !parts.some(({qualifier}) => isEnvironment(qualifier))))
+  ) {
     set.assign("machines", parts[0]);
     set.assign("otherMachines", ...parts.slice(1));
   }
@@ -393,4 +348,21 @@ function assignUnits(set: ColumnSet): void {
 export function findPartCount(size: Column, set: ColumnSet): Column | undefined {
   if (!size.per || !CLUSTER_PART.test(size.per)) return undefined;
   return set.find("zones") ?? (/pool|node|group/.test(size.per) ? set.find("machineDeployments") : undefined);
+}
+
+/** Lists the sizes of a cluster count. In a pivot table, each count has the one that is named like it, or in its place. */
+export function listOwnSizes(count: Column, set: ColumnSet): Column[] {
+  const counts = set.list("clusters");
+  const pick = (family: readonly Column[]) => {
+    if (family.length < 2 || counts.length < 2) return family;
+    const [byUnit, rival] = family.filter(({per = ""}) => count.words.split(" ").map(toSingular).includes(per));
+    return (
+      family.find(({qualifier}) => qualifier && qualifier === count.qualifier) ??
+      (rival ? undefined : byUnit) ??
+      family[counts.indexOf(count)] ??
+      []
+    );
+  };
+  const families = [set.list(...CONTROL_PLANE_FIELDS), set.list("workers"), set.list("machines")];
+  return [...families.flatMap(pick), ...set.list("otherMachines")];
 }

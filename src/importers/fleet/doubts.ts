@@ -1,24 +1,14 @@
-// Checks a reading against the list's cells: its total row, and the unused columns that could be a count or a region.
+// Checks a reading against the list's cells: its total row, and the unused columns that could be a count.
 
 import {max, sum} from "d3-array";
-import {isNumericCell} from "../table/cell-numbers.js";
-import type {InventoryImportOptions} from "../table/list.js";
-import {
-  formatInventoryImportMessage,
-  type InventoryImportLookupTables,
-  quoteHeadings,
-  toOneLine
-} from "../table/messages.js";
+import {formatInventoryImportMessage, type InventoryImportLookupTables} from "../table/messages.js";
 import type {RawImportedTableRow as Row} from "../table/raw-table.js";
-import {type Column, type ColumnSet, countValues, estimateNumber, holdsCounts, isSumOf, liesWithin} from "./columns.js";
+import {type Column, type ColumnSet, estimateNumber, holdsCounts, isSumOf} from "./columns.js";
 import {CONTROL_PLANE_FIELDS, isProductOf, SIZE_FIELDS} from "./count-columns.js";
 import {isForToday} from "./dated-columns.js";
-import {isDetail, isEnvironment} from "./headings.js";
-import {holdsPlaces, PLACE_SUBJECTS} from "./place-columns.js";
-import {recognizeProvider} from "./provider-names.js";
+import {isDetail} from "./headings.js";
 import {getRowKind} from "./row-kinds.js";
-import {isClose, listStatedTotals, type SizeSeries} from "./scope.js";
-import {isStatusCell} from "./status.js";
+import {isClose, listStatedTotals, sumSharing} from "./scope.js";
 
 /** Lists the unused columns that could count clusters or nodes, and that the used ones do not add up to. */
 export function listUnexplainedCounts(set: ColumnSet): Column[] {
@@ -49,88 +39,26 @@ export function listUnexplainedCounts(set: ColumnSet): Column[] {
   return candidates.filter((column) => !isExplained(column));
 }
 
-/** Returns the field that an unused count most likely has, if its heading suggests one. */
-function suggestField({measure, qualifier}: Column, set: ColumnSet): string | undefined {
-  if (measure === "controlPlane" && !set.find(...CONTROL_PLANE_FIELDS)) return "controlPlaneMachines";
-  if (measure === "clusters" || measure === "amount" || measure === "sites")
-    return set.find("clusters") ? undefined : "clusters";
-  return measure && !qualifier ? undefined : "otherMachines";
-}
-
 /**
  * Returns whether a column whose heading says nothing could be a further role. Such a column is next to the other
- * roles, and either has a standard size or is missing from some clusters. A score or a price is neither.
+ * roles, and has a standard size or is missing from some clusters. A score or a price is neither.
  */
 function mayBeRole({index, values}: Column, set: ColumnSet): boolean {
-  const roles = set.find("workers") ? set.list("workers", "otherMachines", ...CONTROL_PLANE_FIELDS) : [];
-  return roles.some((role) => Math.abs(role.index - index) === 1) && (values.includes(0) || new Set(values).size === 1);
-}
-
-/** Returns a note on each unused column that could be a count. Its advice states when it applies. */
-export function describeUnusedCounts(set: ColumnSet, tables: InventoryImportLookupTables): string[] {
-  const counts = getRowKind(set) === "node" ? [] : listUnexplainedCounts(set);
-  return counts
-    .filter((column) => (column.measure ? column.values.some(Boolean) : mayBeRole(column, set)))
-    .map((column) => {
-      const field = suggestField(column, set);
-      return formatInventoryImportMessage(tables, "clusters/unused-count", {
-        heading: toOneLine(column.heading),
-        isNodes: field === "otherMachines",
-        isControlPlane: field === "controlPlaneMachines",
-        isClusters: field === "clusters"
-      });
-    });
-}
-
-const dividesDifferently = (a: Column, b: Column): boolean => !liesWithin(a, b) || !liesWithin(b, a);
-
-const namesPlace = ({subject}: Column): boolean => subject !== "state" && PLACE_SUBJECTS.includes(subject);
-
-/** Returns a note on the unused columns that could hold the regions. */
-export function describeOtherRegions(
-  set: ColumnSet,
-  tables: InventoryImportLookupTables,
-  options: InventoryImportOptions
-): string[] {
-  const mayBePlace = (column: Column) => {
-    if (namesPlace(column)) return true;
-    const isKnown =
-      column.subject ||
-      column.filled.every((cell) => isNumericCell(cell) || isStatusCell(cell)) ||
-      column.filled.some((cell) => isEnvironment(cell) || recognizeProvider(cell));
-    return (
-      !isKnown &&
-      new Set(column.filled).size > 1 &&
-      (new Set(column.filled).size < column.filled.length || holdsPlaces(column, options))
-    );
-  };
-  const label = set
-    .list("name")
-    .filter(
-      (column) => set.find("clusters") && !set.isFixed(column) && (!column.subject || holdsPlaces(column, options))
-    );
-  const region = set.find("region");
-  const isRival = (column: Column) =>
-    namesPlace(column) &&
-    (column.words !== "zone" || holdsPlaces(column, options)) &&
-    countValues(column) > 1 &&
-    (column.repeats || Boolean(set.find("clusters")));
-  const rivals = [...set.listTexts(), ...set.list("city", "country")].filter(
-    (column) => region && isRival(column) && dividesDifferently(column, region)
+  const isBeside = (...fields: string[]) => set.list(...fields).some((size) => Math.abs(size.index - index) === 1);
+  if (!set.find(...CONTROL_PLANE_FIELDS) && values.includes(3) && values.every((value) => [0, 1, 3, 5].includes(value)))
+    return isBeside("workers", "machines");
+  const hasStandardSize = values.includes(0) || new Set(values).size === 1;
+  return (
+    Boolean(set.find("workers")) && hasStandardSize && isBeside("workers", "otherMachines", ...CONTROL_PLANE_FIELDS)
   );
-  const places = options.keepsRegions ? [] : region ? rivals : [...set.listTexts().filter(mayBePlace), ...label];
-  const headings = places.map(({heading}) => toOneLine(heading));
-  if (!headings.length) return [];
-  const params = {
-    headings: quoteHeadings(places),
-    heading: headings.length > 1 ? "HEADING" : headings[0]
-  };
-  return [
-    formatInventoryImportMessage(tables, region ? "clusters/other-region-column" : "clusters/no-region-column", {
-      ...params,
-      used: region?.heading
-    })
-  ];
+}
+
+/** Lists the unused columns that could count further nodes or clusters. */
+export function listUnusedCounts(set: ColumnSet): Column[] {
+  const counts = getRowKind(set) === "node" ? [] : listUnexplainedCounts(set);
+  return counts.filter((column) =>
+    column.measure || !set.find("machines", "workers") ? column.values.some(Boolean) : mayBeRole(column, set)
+  );
 }
 
 /**
@@ -140,16 +68,18 @@ export function describeOtherRegions(
 export function checkTotals(
   set: ColumnSet,
   {dataRows, usedRows, totalRows}: Readonly<Record<"dataRows" | "usedRows" | "totalRows", readonly Row[]>>,
-  series: readonly SizeSeries[],
   tables: InventoryImportLookupTables
 ): string[] {
+  const counts = set.list("clusters");
+  const countClusters = ({cells}: Row, size: Column) =>
+    sumSharing(size, set, ({index}) => estimateNumber(cells[index] ?? ""));
   return set.list("clusters", "sites", ...SIZE_FIELDS).flatMap((column) => {
     const stated = listStatedTotals(totalRows, column);
     const read = ({cells}: Row) => estimateNumber(cells[column.index] ?? "");
     const found = sum(usedRows, read);
     const multiplied = sum(
-      series.find((each) => each.column === column)?.rows ?? [],
-      ({size, clusters}) => size * clusters
+      counts.length && !counts.includes(column) ? usedRows : [],
+      (row) => read(row) * countClusters(row, column)
     );
     const isMean = (value: number) =>
       set.find("clusters") && !set.list("clusters").includes(column) && value <= (max(dataRows, read) ?? 0);

@@ -42,9 +42,8 @@ const anyOf = memoize(
 
 const CLUSTER =
   "clusters? clusteres clustern klaster klastry klastrow kluster klustere? klusterit? grappes? кластер\\S* クラスター? 集群 叢集 클러스터 kume\\S* klastr\\S+";
-const NODE =
-  "nodes? nodecount knoten noeuds? nodos? nodi nos wezl\\S+ noder knooppunten solmu\\S* uzl\\S+ узл\\S+ ノード 节点 節點 노드 нод\\S* dugum\\S* uzel knuder";
-const MACHINE = "machines? maschinen maquinas? macchine vms? servers? serveurs? servidores hosts? instances?";
+const NODE = "nodes? nodecount knoten noeuds? nodos? nodi nos wezl\\S+ узл\\S+ 节点 노드";
+const MACHINE = "machines? vms? servers? hosts? instances?";
 const SITE = `sites? stores? shops? branch(?:es)? locations? plants? factor(?:y|ies) facilit(?:y|ies) offices? outlets?
   restaurants? warehouses? depots? filialen? standorte? magasins? tiendas? lojas?`;
 const COUNT =
@@ -65,11 +64,9 @@ const DATE = anyOf(
 /** The first match applies, so "master nodes" are not all nodes. */
 const wordsByMeasure: Readonly<Record<Measure, RegExp>> = {
   controlPlane: anyOf(
-    "master(?:e?s|knoten)? (?:head|manager|management|mgmt)(?=_nodes?) control_planes? ctrl_planes? control controllers? ctrl cps? maitres? maestros? mestres? masterow steuer\\S+ plano_de_control\\S* plan_de_controle マスター? コントロールプレーン 主 控制 管理 마스터 мастер\\S*"
+    "master(?:e?s|knoten)? (?:head|manager|management|mgmt)(?=_nodes?) control_planes? ctrl_planes? control controllers? ctrl cps? maitres? マスター? 마스터 мастер\\S*"
   ),
-  workers: anyOf(
-    "workers? ^w(?=_desired) workerknoten agents? computes? data_plane trabajadores trabajo travail\\S* trabalh\\S+ arbeit\\S+ workerow robocz\\S+ ワーカー? 工作 워커 воркер\\S* рабоч\\S+"
-  ),
+  workers: anyOf("workers? ^w(?=_desired) agents? computes? data_plane ワーカー? 워커"),
   otherRole: anyOf("etcd infra infrastructure(?=_nodes?) (?:storage|odf|ceph|ingress|router|gateway)(?=_nodes?)"),
   machines: anyOf(`${NODE} ${MACHINE} (?:cluster|pool|group)_size`),
   clusters: anyOf(CLUSTER),
@@ -144,7 +141,7 @@ export function toWords(text: string): string {
     .replace(/\(s\)| \(\d{1,3}\)$|^u_/g, "")
     .replace(/[à-ž]/g, (letter) => ({œ: "oe", ł: "l", ø: "avg"})[letter] ?? letter.normalize("NFD").charAt(0))
     .replace(
-      /クラスター?|ノード|マスター?|ワーカー?|コントロールプレーン|[集叢][群集]|[节節][点點]|工作|控制|클러스터|노드|마스터|워커|状[態況态]|狀態|상태|管理(?=[节節])|数(?!据)|[总総#%]/g,
+      /クラスター?|マスター?|ワーカー?|[集叢][群集]|[节節][点點]|클러스터|노드|마스터|워커|状[態況态]|狀態|상태|数(?!据)|[总総#%]/g,
       " $& "
     )
     .replace(COMPOUND, (compound) => compound.replace(COMPOUND_PART, "$& "))

@@ -1,6 +1,7 @@
 // Finds the clusters of a fleet list whose control plane is a cloud service, and the provider that this implies.
 
-import type {InventoryImportOptions, ParsedInventoryRow as Row} from "../table/list.js";
+import {memoize} from "../../lib/common/engine/memoize.js";
+import type {InventoryImportOptions} from "../table/list.js";
 import {namesExternal, namesSelfManaged, recognizeControlPlaneType} from "./control-plane-types.js";
 import {CONTROL_PLANE_FIELDS} from "./count-columns.js";
 import {findCloud} from "./geography.js";
@@ -9,6 +10,7 @@ import type {MappedList} from "./map-list.js";
 import {selectsProvider} from "./place-columns.js";
 import {recognizeProvider} from "./provider-names.js";
 import {toRegionName} from "./region-spellings.js";
+import type {FleetRow as Row} from "./reshape.js";
 
 /** Matches a cell such as "EKS" or "aks-prod", but not a sentence that mentions a service. */
 const MANAGED_SERVICE = /^(?:amazon |aws |azure |google |[\w-]+-)?(?:aks|eks|gke|oke)(?:[-_][\w-]+| [\w.]+)?$/i;
@@ -17,32 +19,28 @@ export const isServiceCell = (cell: string): boolean => MANAGED_SERVICE.test(cel
 
 const mentionsService = (text: string): boolean => recognizeControlPlaneType(text.replaceAll("_", " ")) === "managed";
 
-/** Marks the managed clusters, and gives them their provider if the list names none. */
-export function markManaged(
-  rows: readonly Row[],
+/** Returns the function that marks a managed cluster, and gives it its provider if the list names none. */
+export function createManagedMarker(
   {set, kind, tool, source}: MappedList,
   options: InventoryImportOptions
-): Row[] {
+): (row: Row) => Row {
+  if (source.isFromObjects) return (row) => row;
+
   const {geography} = options;
   const headings = kind === "pivot" ? [] : set.list("name", "clusters", "machines", "workers");
   const stated = tool?.service ?? headings.map(({heading}) => heading).find(mentionsService);
   const texts = set.all.filter(({isNumeric, subject}) => !isNumeric && !isDetail({subject}));
   const controlPlane = set.find(...CONTROL_PLANE_FIELDS);
-  const written = new Map(source.rows.map(({place, cells}) => [place, cells[controlPlane?.index ?? -1] ?? ""]));
-  const clouds = new Map(
-    Array.from(new Set(rows.map(({cell}) => cell("region"))), (region) => [
-      region,
-      geography && findCloud(toRegionName(region), geography)
-    ])
-  );
+  const findOwnCloud = memoize((region: string) => geography && findCloud(toRegionName(region), geography));
 
-  return rows.map((row) => {
+  /** Returns the provider to set, "" for none, or `undefined` if the cluster is not managed. */
+  const findService = (row: Row): string | undefined => {
     const cells = texts.map(({index}) => row.cells[index] ?? "");
-    const ownCell = written.get(row.place) ?? "";
-    if (Number.parseFloat(ownCell) > 0 || cells.some(namesSelfManaged)) return row;
+    const ownCell = source.rows[row.index]?.cells[controlPlane?.index ?? -1] ?? "";
+    if (Number.parseFloat(ownCell) > 0 || cells.some(namesSelfManaged)) return undefined;
 
     // A title or a cluster's name can also mention a service that runs on premises, or that the fleet is leaving.
-    const cloud = clouds.get(row.cell("region"));
+    const cloud = findOwnCloud(row.cell("region"));
     const listed = recognizeProvider(row.cell("provider"));
     const hint = [...cells.filter(isServiceCell), ...[source.title].filter(mentionsService)].find((text) => {
       const provider = recognizeProvider(text);
@@ -52,9 +50,19 @@ export function markManaged(
       [ownCell, row.cell("provider")].find(namesExternal) ??
       stated ??
       (kind === "pivot" && mentionsService(row.name) ? row.name : hint);
-    if (service === undefined || (recognizeControlPlaneType(service) ?? "managed") !== "managed") return row;
+    if (service === undefined || (recognizeControlPlaneType(service) ?? "managed") !== "managed") return undefined;
 
-    const provider = listed || !selectsProvider(options) ? undefined : (recognizeProvider(service) ?? cloud);
+    return (listed || !selectsProvider(options) ? undefined : (recognizeProvider(service) ?? cloud)) ?? "";
+  };
+
+  // An edit changes few rows, so each keeps its last result.
+  const last: {readonly key: readonly string[]; readonly provider: string | undefined}[] = [];
+  return (row) => {
+    const key = [row.name, row.cell("region"), row.cell("provider")];
+    if (!last[row.index]?.key.every((text, position) => text === key[position]))
+      last[row.index] = {key, provider: findService(row)};
+    const provider = last[row.index]?.provider;
+    if (provider === undefined) return row;
     return {...row, isManaged: true, cell: (field) => (field === "provider" && provider) || row.cell(field)};
-  });
+  };
 }

@@ -1,39 +1,46 @@
-// Decides what each row of a fleet list is, what each column holds, and what remains for the user to decide.
+// Decides what each row of a fleet list is, what each column holds, and which columns are open.
 
+import {memoize} from "../../lib/common/engine/memoize.js";
 import {isKubectlTopOutput} from "../../lib/common/text/kubectl-top.js";
+import type {MessageParams} from "../../lib/common/text/message-template.js";
+import type {MessageKey} from "../../lib/inputs/catalog/messages.js";
 import {isDateCell} from "../table/column-hints.js";
-import {checkWidth, createHeadingToFieldMapper, type HeaderRowFieldMapping} from "../table/column-mapping.js";
+import {
+  checkWidth,
+  createHeadingToFieldMapper,
+  type HeaderRowFieldMapping,
+  normalizeColumnHeading,
+  toStandardUnitFieldId
+} from "../table/column-mapping.js";
 import {describeUnusableFile} from "../table/column-messages.js";
-import {type FieldIdByColumnHeading, IGNORE_COLUMN} from "../table/fields.js";
+import {type FieldIdByColumnHeading, IGNORE_COLUMN, inventoryFieldsByFileKind} from "../table/fields.js";
 import {type InventoryImportOptions, type RawTableWithColumnMapping, withLayout} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables, quoteHeadings} from "../table/messages.js";
-import type {ListSource, RawImportedTable} from "../table/raw-table.js";
+import type {ListSource, RawImportedTable, RawImportedTableRow} from "../table/raw-table.js";
 import {parseRawImportedTable} from "../table/source.js";
 import {findDataRows} from "../table/total-rows.js";
-import {correctCells} from "./cell-rules.js";
-import {type ColumnChoices, findChoices} from "./choices.js";
-import {askCells, askCurrent, askRegion, askStatus} from "./column-questions.js";
 import {type Column, ColumnSet, describeColumn, namesControlPlane} from "./columns.js";
-import {assignCounts, findTwins, guessRoles, namesClusters} from "./count-columns.js";
+import {assignCounts, CONTROL_PLANE_FIELDS, namesClusters} from "./count-columns.js";
 import {resolveDates} from "./dated-columns.js";
-import {listUnexplainedCounts} from "./doubts.js";
+import {listUnexplainedCounts, listUnusedCounts} from "./doubts.js";
 import {NAME_HEADINGS, namesNodePool} from "./headings.js";
 import {assignPlaces} from "./place-columns.js";
-import {type Ambiguity, mapHeadings} from "./questions.js";
+import {editColumns, mergeReadings, type Reading, type Scope} from "./reading.js";
 import {assignClusterParts, assignRowName, getRowKind, type RowKind} from "./row-kinds.js";
-import {flattenSheet, lacksHeader} from "./sheet-layout.js";
+import type {OpenItem} from "./row-results.js";
+import {findScopes} from "./scope.js";
+import {flattenSheet, getNumber, lacksHeader, nameColumn} from "./sheet-layout.js";
 import {assignTexts} from "./text-columns.js";
 
 /** A fleet list whose columns have their fields. Its rows may still be invalid. */
 export interface MappedList extends RawTableWithColumnMapping {
   readonly set: ColumnSet;
   readonly kind: RowKind;
-  /** The user's choices that apply to this list, including those that the plan remembers. */
-  readonly choices: ColumnChoices;
-  /** The warnings about fields that only the cells suggest. */
-  readonly guesses: readonly string[];
-  /** The doubts about its columns. The fields are those of one answer to each. */
-  readonly ambiguities: readonly Ambiguity[];
+  readonly scopes: ReadonlyMap<Column, Scope>;
+  readonly totalRows: ReadonlySet<RawImportedTableRow>;
+  /** The notes on the rows that look like totals, but count. */
+  readonly notes: readonly string[];
+  readonly open: readonly OpenItem[];
   readonly isToolOutput: boolean;
   /** Whether its columns are those of a list of hosts or milestones. */
   readonly isOtherList: boolean;
@@ -54,92 +61,185 @@ const OBJECT_COLUMNS: FieldIdByColumnHeading = {
   region: "region"
 };
 
+/** A sheet, or the text of a file that has none. */
+export interface SheetSource {
+  readonly name: string;
+  readonly contents: ListSource;
+  readonly struckRows?: readonly number[] | undefined;
+}
+
 /**
- * Parses a list into one record per row.
+ * Parses a sheet into one record per row.
  *
  * @throws Error if the text is malformed or too large
  */
 export function parseFleetTable(
-  contents: ListSource,
+  {name, contents, struckRows}: SheetSource,
+  {headerRows = {}, isTransposed}: Reading,
   tables: InventoryImportLookupTables,
   {columns}: InventoryImportOptions
 ): RawImportedTable {
   if (typeof contents !== "string") return contents;
   if (isKubectlTopOutput(contents)) throw new Error(formatInventoryImportMessage(tables, "kubectl-top"));
   const mapColumns = createHeadingToFieldMapper("classes", tables.headings, columns);
-  return checkWidth(flattenSheet(parseRawImportedTable(contents, "classes", mapColumns), tables));
+  const headerRow = Object.hasOwn(headerRows, name) ? headerRows[name] : undefined;
+  const table = parseRawImportedTable(contents, "classes", mapColumns, headerRow);
+  const struck = new Set(struckRows);
+  const rows = table.rows.map((row) => (struck.has(getNumber(row)) ? {...row, isStruck: true} : row));
+  return checkWidth(flattenSheet({...table, rows}, headerRow !== undefined, isTransposed));
 }
 
-/**
- * Maps the columns of a list. The user and a known tool choose first, and the cells decide the rest.
- *
- * @param otherHeadings The headings of the file's other tables, to which some choices may apply.
- */
+/** Returns the fields that apply to some headings. Of two columns with a field such as "region", the later one keeps it. */
+function matchFields(headings: readonly string[], columns: FieldIdByColumnHeading = {}): FieldIdByColumnHeading {
+  const keys = new Set(headings.map(normalizeColumnHeading));
+  const own = Object.entries(columns).filter(([heading]) => keys.has(normalizeColumnHeading(heading)));
+  return Object.fromEntries(
+    own.map(([heading, field], position) => {
+      const {isRepeatable, type} = inventoryFieldsByFileKind.classes[field] ?? {};
+      const isTaken =
+        !isRepeatable && type !== "filter" && own.slice(position + 1).some(([, later]) => later === field);
+      return [heading, isTaken ? IGNORE_COLUMN : field];
+    })
+  );
+}
+
+/** Maps the columns of a list. The user and a known tool choose first, and the cells decide the rest. */
 export function mapFleetTable(
-  parsed: RawImportedTable,
+  source: RawImportedTable,
   tables: InventoryImportLookupTables,
-  options: InventoryImportOptions,
-  otherHeadings: readonly string[] = []
+  options: InventoryImportOptions
 ): MappedList {
-  const {isFromObjects, separator} = parsed;
+  const {isFromObjects, separator} = source;
+  // A column without a heading is read only if the user gives it a field.
+  const isChosen = (heading: string) => (options.columns?.[heading] ?? IGNORE_COLUMN) !== IGNORE_COLUMN;
+  const headings = source.headings.map(
+    (heading, index) => heading || (isChosen(nameColumn(index)) ? nameColumn(index) : "")
+  );
   const mapChosen = (columns?: FieldIdByColumnHeading) =>
-    createHeadingToFieldMapper(
-      "classes",
-      tables.headings,
-      columns,
-      isFromObjects ? OBJECT_COLUMNS : {}
-    )(parsed.headings);
-  const headings = mapChosen().columns.map(({heading}) => heading);
-  const {columns, cells} = findChoices(headings, otherHeadings, options);
-  const chosen = mapChosen(columns);
-  const {table: source, worded, rules} = correctCells(parsed, chosen.columns, cells, tables, options);
-  const choices = {columns, cells: rules};
+    createHeadingToFieldMapper("classes", tables.headings, columns, isFromObjects ? OBJECT_COLUMNS : {})(headings);
+  const fields = matchFields(
+    mapChosen().columns.map(({heading}) => heading),
+    options.columns
+  );
+  const chosen = mapChosen(fields);
   const dated = resolveDates(describeColumns(source, chosen), chosen.columns);
   const set = new ColumnSet(dated.columns, chosen.columns);
+
+  const open: OpenItem[] = [];
+  const leaveOpen = (
+    id: MessageKey<"open">,
+    columns: readonly Column[],
+    answers: Readonly<Record<string, Reading>>
+  ) => {
+    const params: MessageParams = {names: quoteHeadings(columns), isOne: columns.length === 1};
+    if (columns.length)
+      open.push({
+        kind: "column",
+        reason: formatInventoryImportMessage(tables, `open/${id}`, params),
+        headings: columns.map(({heading}) => heading),
+        answers: Object.entries(answers).map(([label, edit]) => ({label, edit}))
+      });
+  };
 
   const {tool} = chosen;
   const hasToolSizes = Boolean(tool && set.find("machines", "workers"));
   const isToolOutput = hasToolSizes || Boolean(tool && !set.find("node") && ![",", ";"].includes(separator));
-  const guesses: string[] = [];
-  const ambiguities: (Ambiguity | undefined)[] = [];
   if (!isFromObjects) {
     if (!isToolOutput) assignClusterParts(set);
     assignRowName(set);
     if (!hasToolSizes && !set.find("node")) assignCounts(set, source.title, options.geography);
 
-    const [controlPlane, workers] = isToolOutput ? [] : guessRoles(set);
-    const params = {controlPlane: controlPlane?.heading, workers: workers?.heading};
-    if (workers) guesses.push(formatInventoryImportMessage(tables, "clusters/guessed-roles", params));
-    ambiguities.push(
-      askCurrent(dated.rivals.length ? dated.rivals : findTwins(set).map((column) => [column]), set, tables),
-      askCells(worded, set, choices, tables),
-      askRegion(assignPlaces(set, options), tables, options)
-    );
+    const dates = dated.rivals;
+    const keepOnly = (own: readonly Column[]) =>
+      giveField(IGNORE_COLUMN, dates.filter((other) => other !== own).flat());
+    const ignored = set.list(IGNORE_COLUMN).map(({index}) => index);
+    if (dates[0]?.some(({index}) => !ignored.includes(index)))
+      leaveOpen(
+        "current",
+        dates.flat(),
+        Object.fromEntries(dates.map((own) => [quoteHeadings(own).join(", "), keepOnly(own)]))
+      );
+
+    const places = assignPlaces(set, options);
+    const toRegions = places.map((column) => [quoteHeadings([column]).join(), giveField("region", [column])]);
+    if (!options.keepsRegions) leaveOpen("region", places, Object.fromEntries(toRegions));
     assignTexts(set, tables, options);
-    if (!isToolOutput && !set.find("node")) ambiguities.push(askStatus(set, choices, tables));
   }
 
-  const isOtherList = !isFromObjects && !Object.keys(choices.columns).length && findOtherKind(source, set, tables);
+  const isOtherList = !isFromObjects && !Object.keys(fields).length && findOtherKind(source, set, tables);
   const countsClusters = Boolean(tool?.countsClusters && set.find("name")) && !options.resizesPlan;
   const hasRequiredFields = isToolOutput
     ? Boolean(set.find("machines", "workers") && set.find("name", "nodePool", "group")) || countsClusters
     : isCountable(set) && !isOtherList;
-  const list = {...withLayout({tool, columns: set.mappings, hasRequiredFields, source}), set};
-  if (!hasRequiredFields) ambiguities.push(askUnit(list, tables));
+
+  if (!hasRequiredFields && !tool && !lacksHeader(source) && !findOtherKind(source, set, tables)) {
+    const columns = listUnitless(set);
+    const others = giveField(namesClusters(set) ? "otherMachines" : "machines", columns);
+    leaveOpen("unit", columns, {
+      Nodes: mergeReadings(others, giveField("machines", columns.slice(0, 1))),
+      Clusters: giveField("clusters", columns),
+      ...(namesClusters(set) && {Neither: giveField(IGNORE_COLUMN, columns)})
+    });
+  }
+
+  const {dataRows, notes} = findDataRows(source, set.mappings, "classes");
+  const isData = new Set(dataRows);
+  const totalRows = new Set(source.rows.filter((row) => !isData.has(row)));
+  const {scopes, open: unscoped} = findScopes(set, {totalRows: [...totalRows], title: source.title});
+  if (hasRequiredFields && !isFromObjects && !open.length) {
+    const withScope = (suffix: string): Reading => ({
+      columns: Object.fromEntries(
+        unscoped.map((column) => [
+          column.heading,
+          {field: toStandardUnitFieldId("classes", set.getMapping(column).field) + suffix}
+        ])
+      )
+    });
+    leaveOpen("scope", unscoped, {"Per cluster": withScope("PerCluster"), "For the whole row": withScope("InRow")});
+
+    const size = set.find("workers", "machines");
+    // A count gave way on purpose if the user chose another for the size.
+    const settled = ["clusters", "sites", "amount", ...(size && set.isFixed(size) ? ["machines", "workers"] : [])];
+    const isAboutNodes = ({measure, date}: Column) => !date && !settled.includes(measure ?? "");
+    for (const column of isToolOutput ? [] : listUnusedCounts(set).filter(isAboutNodes))
+      leaveOpen("unused", [column], {
+        ...(size && {"Additional nodes": giveField("otherMachines", [column])}),
+        ...(!(size && column.measure && column.qualifier) && {
+          "All nodes": mergeReadings(
+            giveField(IGNORE_COLUMN, set.list("workers", "machines")),
+            giveField("machines", [column])
+          )
+        }),
+        ...(!set.find(...CONTROL_PLANE_FIELDS) && {"Control plane": giveField("controlPlaneMachines", [column])}),
+        "Ignore it": giveField(IGNORE_COLUMN, [column])
+      });
+  }
+
   return {
-    ...list,
+    ...withLayout({tool, columns: set.mappings, hasRequiredFields, source}),
+    set,
     kind: getRowKind(set),
-    choices,
-    guesses,
-    ambiguities: ambiguities.flatMap((ambiguity) => ambiguity ?? []),
+    scopes,
+    totalRows,
+    notes: notes.filter((note) => !note.startsWith("skipped")),
+    open,
     isToolOutput,
     isOtherList: Boolean(isOtherList)
   };
 }
 
+const giveField = (field: string, columns: readonly Column[]): Reading =>
+  editColumns(
+    columns.map(({heading}) => heading),
+    {field}
+  );
+
+/** A column is described once, however often its field changes. */
+const describeOnce = memoize(describeColumn, ({heading, index}, rows) => [rows, index, heading]);
+
 /** Describes the columns without the total rows. Until the fields are known, any column of numbers can reveal a total. */
 function describeColumns(source: RawImportedTable, {columns}: HeaderRowFieldMapping): Column[] {
-  const all = columns.map((column) => describeColumn(column, source.rows));
+  const all = columns.map((column) => describeOnce(column, source.rows));
   const name =
     all.find((_, position) => ["name", "nodePool"].includes(columns[position]?.field ?? "")) ??
     all.find((column) => NAME_HEADINGS.includes(column.words) || namesNodePool(column));
@@ -168,34 +268,13 @@ function isCountable(set: ColumnSet): boolean {
   return Boolean(name && !name.repeats && isAboutClusters && !unexplained.length && !set.find("nodePool"));
 }
 
-/** Asks what the numbers of a list count, if no heading says so. */
-function askUnit(
-  {set, tool, source}: Pick<MappedList, "set" | "tool" | "source">,
-  tables: InventoryImportLookupTables
-): Ambiguity | undefined {
-  if (findOtherKind(source, set, tables) || lacksHeader(source)) return undefined;
+/** Lists the numbers of a list in which no heading says what they count. */
+function listUnitless(set: ColumnSet): Column[] {
   const unexplained = listUnexplainedCounts(set).filter(
     ({isTotal, values}, _, all) => values.some(Boolean) && (!isTotal || all.length === 1)
   );
   const columns = [...set.list("clusters").filter(({measure}) => measure === "amount"), ...unexplained];
-  const isBare = columns.every(({measure}) => !measure || measure === "amount" || measure === "sites");
-  if (tool || !columns.length || !isBare || set.find("nodePool")) return undefined;
-
-  const asNodes = {
-    ...mapHeadings(namesClusters(set) ? "otherMachines" : "machines", columns),
-    ...mapHeadings("machines", columns.slice(0, 1))
-  };
-  return {
-    text: formatInventoryImportMessage(tables, "clusters/ask-unit", {
-      names: quoteHeadings(columns),
-      isOne: columns.length === 1
-    }),
-    answers: [
-      {label: "Nodes", choices: {columns: asNodes}},
-      {label: "Clusters", choices: {columns: mapHeadings("clusters", columns)}},
-      {label: "Neither", choices: {columns: mapHeadings(IGNORE_COLUMN, columns)}}
-    ]
-  };
+  return set.find("nodePool") ? [] : columns;
 }
 
 /** Returns the kind of a list of hosts or milestones, whose columns can also look like those of a fleet. */

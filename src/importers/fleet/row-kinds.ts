@@ -1,32 +1,14 @@
 // Decides what one row of a fleet list is. The kind follows from the fields of the columns, so `--columns` can state it.
 
 import {greatest, rollup} from "d3-array";
-import {type FieldIdByColumnHeading, IGNORE_COLUMN} from "../table/fields.js";
 import {SHEET_HEADING} from "../table/sheets.js";
-import {
-  type Column,
-  type ColumnSet,
-  countValues,
-  holdsCounts,
-  isSumOf,
-  namesControlPlane,
-  rankColumns
-} from "./columns.js";
-import {CONTROL_PLANE_FIELDS, listBareCounts, listCounting, namesClusters} from "./count-columns.js";
+import {type Column, type ColumnSet, countValues, holdsCounts, namesControlPlane, rankColumns} from "./columns.js";
+import {listCounting} from "./count-columns.js";
 import {isForToday} from "./dated-columns.js";
 import {isDetail, NAME_HEADINGS, namesIdentifier, namesNodePool, readHeading} from "./headings.js";
 import {SECTION_HEADING} from "./sheet-layout.js";
 
-/** The phrases that complete "Each row is a". */
-export const rowKindLabels = {
-  cluster: "cluster",
-  group: "group of clusters",
-  pool: "node pool",
-  node: "node",
-  pivot: "row of a pivot table"
-} as const;
-
-export type RowKind = keyof typeof rowKindLabels;
+export type RowKind = "cluster" | "group" | "pool" | "node" | "pivot";
 
 export function getRowKind(set: ColumnSet): RowKind {
   if (set.find("node")) return "node";
@@ -191,43 +173,4 @@ function splitsClusters(column: Column, {cells: names}: Column): boolean {
     if (!firstValues.has(name)) firstValues.set(name, column.cells[row]);
     return firstValues.get(name) !== column.cells[row];
   });
-}
-
-/** Returns the column choices that give each row another kind, or `undefined` if the list has no columns for it. */
-export function chooseRowKind(kind: RowKind, set: ColumnSet): FieldIdByColumnHeading | undefined {
-  const map = (field: string, ...columns: readonly Column[]) =>
-    Object.fromEntries(columns.map(({heading}) => [heading, field]));
-  const structural = ["clusters", "sites", "nodePool", "nodeRole", "node"];
-  const cleared = map(IGNORE_COLUMN, ...set.list(...structural));
-  const free = set.list(IGNORE_COLUMN, ...structural);
-  const numbers = [...new Set([...set.list("clusters"), ...listBareCounts(set), ...free.filter(holdsCounts)])];
-  if (kind === "cluster") return {...cleared, ...map(IGNORE_COLUMN, ...set.list("machines").slice(1))};
-  if (kind === "group") return numbers[0] && {...cleared, ...map("clusters", numbers[0])};
-
-  if (kind === "pivot") {
-    const cells = numbers.filter(
-      (column) =>
-        !column.isOtherQuantity &&
-        !isSumOf(
-          column,
-          numbers.filter((other) => other !== column)
-        )
-    );
-    return cells.length > 1 ? {...cleared, ...map("clusters", ...cells)} : undefined;
-  }
-
-  const texts = set
-    .list(IGNORE_COLUMN, "name", "group", ...structural)
-    .filter((column) => !column.isNumeric && column.filled.length > 0);
-  const cluster = (namesClusters(set) ? set.find("name") : undefined) ?? texts.find(({repeats}) => repeats);
-  const others = texts.filter((column) => column !== cluster);
-  const part = others.find(({subject}) => subject === kind) ?? greatest(others, countValues);
-  if (!cluster?.repeats || !part || (kind === "pool" && !set.find("machines", "workers"))) return undefined;
-  const sizes = kind === "node" ? set.list("machines", "workers", "otherMachines", ...CONTROL_PLANE_FIELDS) : [];
-  return {
-    ...cleared,
-    ...map(IGNORE_COLUMN, ...set.list("name"), ...sizes),
-    ...map("name", cluster),
-    ...map(kind === "pool" ? "nodePool" : "node", part)
-  };
 }

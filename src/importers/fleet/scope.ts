@@ -4,22 +4,19 @@ import {sum} from "d3-array";
 import {allowedControlPlaneReplicaCounts} from "../../lib/inputs/scenario/parse.js";
 import type {RawImportedTableRow} from "../table/raw-table.js";
 import {type Column, type ColumnSet, estimateNumber} from "./columns.js";
-import {CONTROL_PLANE_FIELDS, isProductOf} from "./count-columns.js";
-
-/** What a count covers. A `site` has several clusters, and a row can stand for several sites. */
-export type Scope = "cluster" | "site" | "row";
+import {CONTROL_PLANE_FIELDS, listOwnSizes} from "./count-columns.js";
+import {namesNodes} from "./headings.js";
+import type {Scope} from "./reading.js";
 
 export interface ScopeReading {
-  /** The scope of each size column. It is "cluster" for those that are undecided. */
+  /** The scope of each size column. It is "cluster" for those that are open. */
   readonly scopes: ReadonlyMap<Column, Scope>;
-  /** The columns that have two meanings, or would have without the user's choice. */
-  readonly doubtful: readonly Column[];
-  /** Whether a doubtful column has neither a choice nor a heading that suggests one. */
-  readonly isOpen: boolean;
+  /** The columns that have two meanings. */
+  readonly open: readonly Column[];
 }
 
 /** A size column's numbers, with the number of clusters that each row has for it. */
-export interface SizeSeries {
+interface SizeSeries {
   readonly column: Column;
   readonly rows: readonly {readonly size: number; readonly clusters: number}[];
 }
@@ -34,12 +31,38 @@ export function listStatedTotals(totalRows: readonly RawImportedTableRow[], {ind
 
 export const isClose = (a: number, b: number): boolean => Math.abs(a - b) <= 0.5;
 
+/** Counts the clusters of a row that a size column describes. */
+export function sumSharing(size: Column, set: ColumnSet, read: (count: Column) => number | undefined): number {
+  const sites = set.find("sites");
+  const sharing = set.list("clusters").filter((count) => listOwnSizes(count, set).includes(size));
+  return sum(sharing, read) * (sites ? (read(sites) ?? 0) : 1);
+}
+
+/** Lists the sizes whose scope matters. Beside the control plane and the workers, a total is only a check. */
+function listSeries(set: ColumnSet): SizeSeries[] {
+  const isCheck = set.find("workers") && set.find(...CONTROL_PLANE_FIELDS);
+  const sizes = [
+    ...set.list(...CONTROL_PLANE_FIELDS),
+    ...set.list("workers"),
+    ...(isCheck ? [] : set.list("machines"))
+  ];
+  return [...sizes, ...set.list("otherMachines")].map((column) => {
+    const counts = set.list("clusters").filter((count) => listOwnSizes(count, set).includes(column));
+    const sites = set.find("sites");
+    const rows = column.values.flatMap((size, row) => {
+      const clusters = sum(counts, ({values}) => values[row]) * (sites?.values[row] ?? 1);
+      return clusters && column.cells[row] && size >= 0 ? {clusters, size} : [];
+    });
+    return {column, rows};
+  });
+}
+
 /** Returns the scope of each size. The first evidence that applies decides. */
 export function findScopes(
-  series: readonly SizeSeries[],
   set: ColumnSet,
   {totalRows, title}: {readonly totalRows: readonly RawImportedTableRow[]; readonly title: string}
 ): ScopeReading {
+  const series = set.find("clusters") && !set.find("node") ? listSeries(set) : [];
   const isControlPlane = ({column}: SizeSeries) => set.list(...CONTROL_PLANE_FIELDS).includes(column);
   const controlPlanes = series.filter(isControlPlane);
   const nodes = series.filter((each) => !isControlPlane(each));
@@ -49,10 +72,13 @@ export function findScopes(
     return field.endsWith("InRow") ? "row" : field.endsWith("PerCluster") ? "cluster" : undefined;
   };
 
-  // Columns whose headings say nothing have the same scope, so the evidence of one holds for all.
-  const unstated = nodes.filter((each) => !readStated(each) && !each.column.isTotal);
-  const findShared = (read: (each: SizeSeries) => Scope | undefined, own: SizeSeries) =>
-    read(own) ?? (unstated.includes(own) ? unstated.map(read).find(Boolean) : undefined);
+  // Any other column of nodes could be their product, which a total row would not show.
+  const hasOthers = set
+    .list("ignore", "machines")
+    .some(
+      (column) =>
+        column.isNumeric && (column.isTotal || namesNodes(column)) && !nodes.some((each) => each.column === column)
+    );
   const matchesTotal = ({column, rows}: SizeSeries, scope: Scope): Scope | undefined => {
     const total = sum(rows, ({size, clusters}) => (scope === "row" ? size : size * clusters));
     return listStatedTotals(totalRows, column).some((stated) => isClose(stated, total)) ? scope : undefined;
@@ -60,24 +86,21 @@ export function findScopes(
   const prove = (each: SizeSeries): Scope | undefined =>
     (each.rows.every(({clusters}) => clusters <= 1) ? "cluster" : undefined) ??
     readStated(each) ??
-    findShared((other) => (isBelowCount(other) ? "cluster" : matchesTotal(other, "cluster")), each) ??
-    compareWithOtherSizes(each.column, set) ??
+    (isBelowCount(each) ? "cluster" : matchesTotal(each, "cluster")) ??
     (!each.column.isTotal && /\bper cluster\b/i.test(title) ? "cluster" : undefined) ??
     (each.column.isTotal
       ? undefined
       : controlPlanes.map((other) => readStated(other) ?? proveControlPlane(other)).find(Boolean)) ??
-    findShared((other) => matchesTotal(other, "row"), each);
+    (hasOthers ? undefined : matchesTotal(each, "row"));
 
   const scopes = new Map<Column, Scope>();
-  const doubtful: Column[] = [];
-  let isOpen = false;
+  const open: Column[] = [];
   for (const each of nodes) {
     const proven = prove(each);
-    const chosen = findShared(readChosen, each);
+    const chosen = readChosen(each);
     const suggested = each.column.isTotal ? "row" : undefined;
     const isMain = !set.list("otherMachines").includes(each.column);
-    if (!proven && isMain) doubtful.push(each.column);
-    isOpen ||= isMain && !(chosen ?? proven ?? suggested);
+    if (isMain && !(chosen ?? proven ?? suggested)) open.push(each.column);
     const main = nodes.flatMap(({column}) => scopes.get(column) ?? [])[0];
     scopes.set(each.column, chosen ?? proven ?? suggested ?? (isMain ? undefined : main) ?? "cluster");
   }
@@ -86,7 +109,7 @@ export function findScopes(
     const follows = [...scopes.values()].includes("row") && fitsWholeRow(each) ? "row" : "cluster";
     scopes.set(each.column, readStated(each) ?? proveControlPlane(each) ?? follows);
   }
-  return {scopes, doubtful, isOpen};
+  return {scopes, open};
 }
 
 /** Returns the scope that a heading states with "per", "each" or "average". */
@@ -112,37 +135,4 @@ const fitsWholeRow = ({rows}: SizeSeries): boolean =>
 function proveControlPlane(series: SizeSeries): Scope | undefined {
   if (series.rows.some(({size}) => size > MAX_CONTROL_PLANE)) return "row";
   return fitsWholeRow(series) ? undefined : "cluster";
-}
-
-/** Returns the scope that the list's other columns prove, because one of them is the product of the rest. */
-function compareWithOtherSizes(column: Column, set: ColumnSet): Scope | undefined {
-  const counts = set.list("clusters");
-  const sizes = set.all.filter(
-    ({measure, isNumeric, isTotal}) =>
-      isNumeric && (measure === "machines" || measure === "workers" || (isTotal && measure === "amount"))
-  );
-  const others = sizes.filter((other) => other !== column);
-  const roles = set.list("workers", "otherMachines", ...CONTROL_PLANE_FIELDS);
-  const whole = {values: column.values.map((_, row) => sum(roles, ({values}) => values[row]))};
-
-  if (
-    others.some(
-      (total) => isProductOf(total, column, counts) || (roles.includes(column) && isProductOf(total, whole, counts))
-    )
-  )
-    return "cluster";
-  if (others.some((mean) => isProductOf(column, mean, counts))) return "row";
-
-  // A total beside the workers can include a control plane that has no column.
-  const workers = set.find("workers");
-  const total = set.find("machines");
-  if (!workers || !total) return undefined;
-  const isPerCluster = (control: number) =>
-    isProductOf(total, {values: workers.values.map((value) => value + control)}, counts);
-  if (allowedControlPlaneReplicaCounts.some(isPerCluster)) return column === total ? "row" : "cluster";
-
-  // The total includes a control plane for each cluster, so the workers cover the row.
-  const controlPlane = set.find(...CONTROL_PLANE_FIELDS);
-  const rest = {...total, values: total.values.map((value, row) => value - (workers.values[row] ?? 0))};
-  return controlPlane && isProductOf(rest, controlPlane, counts) ? "row" : undefined;
 }

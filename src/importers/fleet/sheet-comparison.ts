@@ -1,14 +1,12 @@
 // Compares the sheets of a workbook: which share a header, and which repeat, sum up or add to the clusters of others.
 
-import {greatest, groups, sort, sum} from "d3-array";
-import type {MessageKey} from "../../lib/inputs/catalog/messages.js";
+import {greatest, groups, sum} from "d3-array";
 import {normalizeColumnHeading} from "../table/column-mapping.js";
 import {IGNORE_COLUMN} from "../table/fields.js";
 import type {InventoryImportOptions} from "../table/list.js";
 import {identifyHeader, type SheetTable} from "../table/sheets.js";
 import type {Column} from "./columns.js";
-import {namesClusters, SIZE_FIELDS} from "./count-columns.js";
-import {TIMES} from "./dated-columns.js";
+import {namesClusters} from "./count-columns.js";
 import {isPlace} from "./geography.js";
 import {isEnvironment, namesIdentifier, readHeading} from "./headings.js";
 import type {MappedList} from "./map-list.js";
@@ -71,12 +69,6 @@ export function listMissing(series: Series, others: Series): string[] {
 export const areParts = (series: Series, {geography}: InventoryImportOptions): boolean =>
   series.every(({sheet: {name}}) => isEnvironment(name) || (geography && isPlace(name, geography)));
 
-/** Returns whether a sheet has a name such as "Clusters" or "Current", beside which another sheet is something else. */
-function namesWholeFleet({sheet}: Candidate): boolean {
-  const {measure, qualifier, time} = readHeading(sheet.name);
-  return !qualifier && (measure === "clusters" || time === "current");
-}
-
 /** Returns whether some sheets of counts add up to the clusters or the nodes of others. */
 export function sumsUp(series: Series, parts: Series): boolean {
   const matches = (key: "clusters" | "nodes") =>
@@ -84,53 +76,11 @@ export function sumsUp(series: Series, parts: Series): boolean {
   return (isGrouped(series) || !listsClusters(series)) && (matches("clusters") || matches("nodes"));
 }
 
-/**
- * Returns the sheets with one header that list different clusters.
- *
- * @param versions Receives the sheets that could be either another version of the fleet or a further part of it.
- */
-export function dropRepeats(
-  series: Series,
-  versions: Candidate[],
-  leaveOut: (series: Series, id: MessageKey<"sheets">) => void,
-  options: InventoryImportOptions
-): Series {
-  if (areParts(series, options)) return series;
-  const summary = series.find((candidate) => {
-    const rest = series.filter((other) => other !== candidate);
-    const matches = (key: "clusters" | "nodes") => candidate[key] === sum(rest, (other) => other[key]);
-    const isWhole = isGrouped([candidate]) || !listMissing([candidate], rest).length;
-    return rest.length > 1 && isWhole && matches("clusters") && matches("nodes");
-  });
-  if (summary) leaveOut([summary], "summary");
-
-  const getTime = ({sheet}: Candidate) => TIMES.indexOf(readHeading(sheet.name).time);
-  const listRecords = ({list: {set}}: Candidate) =>
-    set.all[0]?.cells.map((_, row) =>
-      set
-        .list("name", "region", "clusters", ...SIZE_FIELDS)
-        .map(({cells}) => cells[row])
-        .sort()
-        .join()
-    ) ?? [];
-  const kept: Candidate[] = [];
-  for (const candidate of sort(
-    series.filter((other) => other !== summary),
-    getTime,
-    ({clusters}) => -clusters
-  )) {
-    const records = new Set(kept.flatMap(listRecords));
-    const missing = listMissing([candidate], kept).length;
-    const isNew =
-      missing === candidate.names.length &&
-      !namesWholeFleet(candidate) &&
-      !kept.some(namesWholeFleet) &&
-      getTime(candidate) <= TIMES.indexOf("unstated");
-    if (!kept.length || isNew || areParts([...kept, candidate], options)) kept.push(candidate);
-    else if (listRecords(candidate).every((record) => records.has(record))) leaveOut([candidate], "same");
-    else if (2 * missing <= candidate.names.length && getTime(candidate) > getTime(kept[0] as Candidate))
-      leaveOut([candidate], "dated");
-    else versions.push(candidate);
-  }
-  return series.filter((candidate) => kept.includes(candidate));
+/** Returns whether a sheet could be a copy, a summary or another date of the others with its header. */
+export function mayRepeat(candidate: Candidate, series: Series): boolean {
+  const rest = series.filter((other) => other !== candidate);
+  const {measure, qualifier, time} = readHeading(candidate.sheet.name);
+  const namesVersion = time !== "unstated" || (measure === "clusters" && !qualifier);
+  const isSum = rest.length > 1 && candidate.nodes === sum(rest, ({nodes}) => nodes);
+  return rest.length > 0 && (namesVersion || isSum || listMissing([candidate], rest).length < candidate.names.length);
 }

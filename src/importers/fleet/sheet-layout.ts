@@ -1,12 +1,11 @@
 // Undoes the layout of a spreadsheet that was made for people: formatting, footnotes, sections and merged cells.
 
-import {transpose} from "d3-array";
+import {groups, max, range, sort, transpose} from "d3-array";
 import {isNumericCell} from "../table/cell-numbers.js";
-import {formatInventoryImportMessage, type InventoryImportLookupTables} from "../table/messages.js";
 import type {RawImportedTable, RawImportedTableRow as Row} from "../table/raw-table.js";
 import {isTotalLabel} from "../table/total-labels.js";
 import type {Column} from "./columns.js";
-import {isPlainCount, readHeading} from "./headings.js";
+import {readHeading} from "./headings.js";
 
 /** The heading of the column that holds the title of each row's section. */
 export const SECTION_HEADING = "Section";
@@ -16,35 +15,46 @@ const DITTO = /^(?:["”〃]|''|ditto|same as above)$/i;
 const REGION_LABEL = /(?:^|[\s,;/'"])(?:region|site|location|datacenter)['"]? ?[=:] ?['"]?([\w.-]+)/i;
 const REMARK = /^(?:[*#†(]|(?:notes?|source|nb|legend|updated)\b)|\S+ \S+ \S+ \S+/i;
 
-const getNumber = (row: Row | undefined): number => Number(row?.place.split(" ")[1]);
+/** Returns the number of a row, or that of its column or record. */
+export const getNumber = (row: Row | undefined): number => Number(row?.place.split(" ")[1]);
 const countFilled = ({cells}: Row): number => cells.filter(Boolean).length;
 
-/** Returns a table with one record in each row. */
-export function flattenSheet(source: RawImportedTable, tables: InventoryImportLookupTables): RawImportedTable {
+/**
+ * Returns a table with one record in each row. The other rows become its asides.
+ *
+ * @param isTransposed Whether the clusters run across the page, if the user said so.
+ */
+export function flattenSheet(
+  source: RawImportedTable,
+  isHeaderChosen: boolean,
+  isTransposed: boolean | undefined
+): RawImportedTable {
   if (source.isFromObjects) return source;
 
   const toPlain = (cell: string) => cell.replace(MARKDOWN, "$2$3");
-  const headed = liftRegionLabel(joinHeaderRows(addMissingHeader(dropMargin(source))));
+  const hasHeader = isHeaderChosen ? source.headerRow !== 0 : !startsWithRecord(source);
+  const headed = liftRegionLabel(joinHeaderRows(dropMargin(hasHeader ? source : numberColumns(source))));
   const plain: Row[] = [];
   for (const row of headed.rows) {
     const cells = row.cells.map((cell, index) =>
       DITTO.test(cell) ? (plain.at(-1)?.cells[index] ?? cell) : toPlain(cell)
     );
-    plain.push({...row, cells});
+    plain.push({...row, cells, isStruck: row.isStruck || Boolean(cells.find(Boolean)?.startsWith("~~"))});
   }
-  const remarks = new Set(source.separator ? findRemarks(plain, source.headings.length) : []);
-  const struck = new Set(plain.filter(({cells}) => cells.find(Boolean)?.startsWith("~~")));
-  const notes = Object.entries({remarks, struck}).flatMap(([id, rows]) => {
-    const places = Array.from(rows, ({place}) => place);
-    return places.length
-      ? formatInventoryImportMessage(tables, `clusters/${id as "remarks" | "struck"}`, {places})
-      : [];
-  });
 
-  const table = splitRoles(
-    liftSections(turnUpright({...headed, rows: plain.filter((row) => !remarks.has(row) && !struck.has(row))}))
-  );
-  return {...table, notes: [...source.notes, ...notes]};
+  const remarks = source.separator && !isTransposed ? findRemarks(plain, source.headings.length) : [];
+  // The text between Markdown tables is in the margin, to the left of their first bar.
+  const table = dropMargin(setAside({...headed, rows: plain}, remarks, "it is a remark"));
+  return splitRoles(liftTableTitles(liftSections((isTransposed ?? runsAcross(table)) ? turnUpright(table) : table)));
+}
+
+function setAside(table: RawImportedTable, rows: readonly Row[], reason: string | undefined): RawImportedTable {
+  const removed = new Set(rows);
+  return {
+    ...table,
+    rows: table.rows.filter((row) => !removed.has(row)),
+    asides: [...(table.asides ?? []), ...rows.map((row) => ({number: getNumber(row), cells: row.cells, reason}))]
+  };
 }
 
 /** Removes the empty columns to the left of a table. */
@@ -56,30 +66,41 @@ function dropMargin(table: RawImportedTable): RawImportedTable {
     ...table,
     headings: headings.slice(margin),
     cellsAbove: cellsAbove?.slice(margin),
+    asides: (table.asides ?? []).map((aside) => ({
+      ...aside,
+      cells: aside.cells.slice(Math.min(margin, aside.cells.findIndex(Boolean)))
+    })),
     rows: rows.map((row) => ({...row, cells: row.cells.slice(margin)}))
   };
 }
 
 /** Returns whether a list had no headings, so that its columns are only numbered. */
-export const lacksHeader = ({headings}: RawImportedTable): boolean => headings[0] === "Column 1";
+export const lacksHeader = ({headings}: RawImportedTable): boolean =>
+  headings.length > 0 && headings.every((heading, index) => heading === nameColumn(index));
 
-/** Numbers the columns of a list whose first row is a record, because it has a count like the cells below it. */
-function addMissingHeader(table: RawImportedTable): RawImportedTable {
-  const {headings, rows, separator} = table;
+/** Returns whether the supposed header is a record, because it has a count like the cells below it. */
+function startsWithRecord({headings, rows, separator}: RawImportedTable): boolean {
   const toShape = (cell = "") => cell.replace(/\d+/g, "0").replace(/s$/, "");
   const isCount = (heading: string, index: number) =>
     /^(?!20\d\d)\d+(?: [a-z]+)?$/i.test(heading) &&
     rows.slice(0, 3).every(({cells}) => toShape(cells[index]) === toShape(heading));
-  if (!separator || !rows.length || !headings.some(isCount)) return table;
+  return Boolean(separator) && rows.length > 0 && headings.some(isCount);
+}
 
-  const [first] = rows;
-  const above = {place: `row ${getNumber(first) - 1}`, cells: headings};
+function numberColumns(table: RawImportedTable): RawImportedTable {
+  const {headings, headerRow, rows, asides = []} = table;
+  const all = headerRow ? [{place: `row ${headerRow}`, cells: headings}, ...rows] : rows;
   return {
     ...table,
-    headings: headings.map((_, index) => `Column ${index + 1}`),
-    rows: first?.cells === headings ? rows : [above, ...rows]
+    headings: range(max(all, ({cells}) => cells.length) ?? 0).map(nameColumn),
+    headerRow: 0,
+    asides: asides.filter(({number}) => number !== headerRow),
+    rows: all
   };
 }
+
+/** Returns the heading of a column that has none. */
+export const nameColumn = (index: number): string => `Column ${index + 1}`;
 
 /** Adds a Region column to a list that has its regions only among its labels, as in "env=prod, region=austin". */
 function liftRegionLabel(table: RawImportedTable): RawImportedTable {
@@ -112,7 +133,7 @@ function joinHeaderRows(table: RawImportedTable): RawImportedTable {
   const headsNumbers = (cell: string, index: number) =>
     cell && !headings[index] && isNumericCell(second?.cells[index] ?? "");
   if (separator && first && !first.cells[0] && !first.cells.some(isNumericCell) && first.cells.some(headsNumbers))
-    return {...table, headings: join(headings, first.cells), rows: rows.slice(1)};
+    return {...setAside(table, [first], undefined), headings: join(headings, first.cells)};
 
   const labels = headings.filter(Boolean);
   const needsUpper = new Set(labels).size < labels.length || (!headings[0] && cellsAbove[0]);
@@ -141,9 +162,8 @@ function findRemarks(rows: readonly Row[], width: number): Row[] {
   });
 }
 
-/** Transposes a table that has its counts down the first column, and a column for each cluster or group. */
-function turnUpright(table: RawImportedTable): RawImportedTable {
-  const {headings, rows, separator} = table;
+/** Returns whether a table has its counts down the first column, and a column for each cluster or group. */
+function runsAcross({headings, rows, separator}: RawImportedTable): boolean {
   const countsFleet = (text = "") => {
     const {measure, qualifier} = readHeading(text);
     return !qualifier && (measure === "machines" || measure === "workers" || measure === "clusters");
@@ -153,44 +173,38 @@ function turnUpright(table: RawImportedTable): RawImportedTable {
     const {measure, isTotal} = readHeading(heading);
     return measure && measure !== "sites" && !(isTotal && measure === "amount");
   });
-  if (!separator || hasCountColumn || !rows.slice(0, 20).some(isCountRow)) return table;
+  return Boolean(separator) && !hasCountColumn && rows.slice(0, 20).some(isCountRow);
+}
 
+function turnUpright(table: RawImportedTable): RawImportedTable {
+  const {headings, rows} = table;
   const lines = [headings, ...rows.map(({cells}) => headings.map((_, index) => cells[index] ?? ""))];
   const [[, ...labels] = [], ...columns] = transpose<string>(lines);
   return {
     ...table,
     headings: ["Item", ...labels],
+    isTransposed: true,
+    asides: [{number: 1, cells: [headings[0] ?? "", ...labels], reason: undefined}],
     rows: columns.map((cells, index) => ({place: `column ${index + 2}`, cells}))
   };
 }
 
-/** Splits a column that has both roles, in cells such as "3 masters + 7 workers", or "3 / 7" below "Masters / Workers". */
+/** Splits a column whose heading has both roles, such as "Masters / Workers" above "3 / 7". */
 function splitRoles(table: RawImportedTable): RawImportedTable {
   const split = (text = "") => text.split(/ ?(?:[/+,&]|\band\b) ?/);
-  const listsRoles = (text: string | undefined) =>
-    split(text)
-      .map((part) => readHeading(part.replace(/^\d+ ?x?/, "")).measure)
-      .join() === "controlPlane,workers";
-  const sample = table.rows.slice(0, 20);
-  const index = table.headings.findIndex((heading, column) => {
-    const cells = sample.flatMap((row) => row.cells[column] || []);
-    const pairs = cells.filter((cell) => /^\d/.test(cell) && split(cell).length === 2);
-    return pairs.length > 0 && (listsRoles(heading) || (pairs.length === cells.length && pairs.every(listsRoles)));
-  });
-  const hasOwnColumn = (heading: string, column: number) =>
-    column !== index && readHeading(heading).measure === "controlPlane";
-  if (index < 0 || table.headings.some(hasOwnColumn)) return table;
+  const listMeasures = (heading: string) => split(heading).map((part) => readHeading(part).measure);
+  const index = table.headings.findIndex(
+    (heading, column) =>
+      listMeasures(heading).join() === "controlPlane,workers" &&
+      table.rows.slice(0, 20).some(({cells}) => /^\d/.test(cells[column] ?? "") && split(cells[column]).length === 2)
+  );
+  if (index < 0 || table.headings.some((heading) => readHeading(heading).measure === "controlPlane")) return table;
 
-  const heading = table.headings[index] ?? "";
-  const headings = listsRoles(heading) ? split(heading) : ["Control plane nodes", "Worker nodes"];
   const rows = table.rows.map((row) => {
     const [controlPlane = "", ...workers] = split(row.cells[index]).map((part) => part.replace(/^(\d+)\D*$/, "$1"));
     return {...row, cells: row.cells.toSpliced(index, 1, controlPlane, workers.join("+"))};
   });
-  // A plain heading keeps its meaning.
-  return !listsRoles(heading) && isPlainCount(readHeading(heading))
-    ? table
-    : {...table, headings: table.headings.toSpliced(index, 1, ...headings), rows};
+  return {...table, headings: table.headings.toSpliced(index, 1, ...split(table.headings[index])), rows};
 }
 
 /** Turns the rows that only head a section, such as "EMEA", into a column. */
@@ -218,7 +232,47 @@ function liftSections(table: RawImportedTable): RawImportedTable {
     const cells = headings.map((_, index) => row.cells[index] ?? "");
     return {...row, cells: isOwnColumn ? cells.with(0, cells[0] || title) : [...cells, title]};
   });
-  return {...table, headings: isOwnColumn ? headings : [...headings, SECTION_HEADING], rows: records};
+  return {
+    ...setAside(table, titles, "it heads a section"),
+    headings: isOwnColumn ? headings : [...headings, SECTION_HEADING],
+    rows: records
+  };
+}
+
+/** Turns the titles of several tables with one header, such as "## Leeds" or "# Site: Leeds", into a column. */
+function liftTableTitles(table: RawImportedTable): RawImportedTable {
+  const {headings, rows, asides = []} = table;
+  if (!rows.at(-1)?.section || headings.includes(SECTION_HEADING)) return table;
+
+  const sections = groups(rows, ({section}) => section).map(([, own]) => own);
+  const comments = sort(
+    asides.filter(({cells, reason}) => reason && cells[0]?.startsWith("#")),
+    ({number}) => -number
+  );
+  const titles = sections.map(([first]) => {
+    const end = comments.findLastIndex(({number}) => number > getNumber(first)) + 1;
+    return comments.splice(end)[0];
+  });
+  const texts = titles.map((title) => title?.cells.join(" ").replace(/^#+/, "").trim() ?? "");
+  const isTooWide = rows.some(({cells}) => cells.slice(headings.length).some(Boolean));
+  // In a list of nodes, a title can name the cluster, so equal titles would merge clusters.
+  const isDistinct = new Set(texts.filter(Boolean)).size === sections.length;
+  if (sections.length < 2 || !isDistinct || isTooWide) return table;
+
+  const [label = ""] = /^[^:]+: /.exec(texts[0] ?? "") ?? [];
+  const start = texts.every((text) => text.startsWith(label)) ? label.length : 0;
+  const used = new Set(titles);
+  return {
+    ...table,
+    headings: [...headings, SECTION_HEADING],
+    asides: asides.map((aside) => (used.has(aside) ? {...aside, reason: "it heads a section"} : aside)),
+    rows: sections.flatMap((own, position) =>
+      own.map((row) => ({
+        ...row,
+        cells: [...headings.map((_, index) => row.cells[index] ?? ""), texts[position]?.slice(start) ?? ""]
+      }))
+    )
+  };
 }
 
 /**
@@ -241,17 +295,4 @@ export function crossesBorder({cells}: Column, country: Column | undefined): boo
   const isAbroad = (row: number) =>
     Boolean(countries[row] && countries[row - 1] && countries[row] !== countries[row - 1]);
   return countNames(cells) > countNames(countries) && cells.some((cell, row) => !cell && isAbroad(row));
-}
-
-/** Copies each cell of some columns into the empty cells below it. */
-export function fillDown(rows: readonly Row[], indexes: readonly number[]): Row[] {
-  const above = new Map<number, string>();
-  return rows.map((row) => {
-    const cells = [...row.cells];
-    for (const index of indexes) {
-      cells[index] ||= above.get(index) ?? "";
-      above.set(index, cells[index]);
-    }
-    return {...row, cells};
-  });
 }

@@ -1,8 +1,8 @@
-// Finds the columns of a fleet list that say whether a cluster runs, and which of their values are in doubt.
+// Finds the columns of a fleet list that say whether a cluster runs.
 
-import {groupSort} from "d3-array";
+import {parsePartialDate} from "../../lib/common/text/dates.js";
 import {IGNORE_COLUMN} from "../table/fields.js";
-import {type Column, type ColumnSet, countValues, PLACEHOLDER} from "./columns.js";
+import {type Column, type ColumnSet, countValues} from "./columns.js";
 import {isEnvironment, toWords} from "./headings.js";
 
 const IN_SERVICE =
@@ -10,16 +10,14 @@ const IN_SERVICE =
 /** Matches a passing condition of a cluster that exists. */
 const UNWELL =
   /^(?:(?:not ?|un)(?:ready|healthy|available|reachable|known)|degraded|error|failed|warning|offline|down|stopped|(?:in )?maintenance|(?:upgrad|provision|reconcil|scal|creat)ing)\b/i;
-export const NO = /^(?:no|n|false|nein)$/i;
+const NO = /^(?:no|n|false|nein)$/i;
 export const RETIRED =
-  /^(?:decommissioned|decomm?(?:'?e?d)?|retired|deleted|destroyed|terminated|removed|cancell?ed|closed|stillgelegt|abgebaut)\b/i;
+  /^(?:decommissioned|decomm?(?:'?e?d)?|retired|deleted|destroyed|terminated|removed|cancell?ed|closed|abgebaut)\b/i;
 export const PLANNED =
-  /^(?:planned|proposed|future|requested|pending|on order|not (?:yet )?built|to be built|geplant|pr[eé]v[iu]\w*|planificado)\b/i;
+  /^(?:planned|proposed|future|requested|pending|on order|not (?:yet )?built|to be built|geplant|pr[eé]v[iu]\w*)\b/i;
 
-/** The rule that keeps the rows of every status. */
-export const ALL = "all";
 /** A column with more values holds remarks. */
-const MAX_STATUSES = 10;
+export const MAX_STATUSES = 10;
 
 /** Returns a status without its number, icon or remark: "5 - Live" gives "live". It can be written in a rule. */
 export const toStatus = (cell: string): string =>
@@ -37,9 +35,11 @@ export const isStatusCell = (cell: string): boolean => IN_SERVICE.test(cell) || 
 export const isOutOfService = (text: string): boolean =>
   RETIRED.test(text) || PLANNED.test(text) || toWords(text).startsWith("archiv");
 
+export const isUnwell = (cell: string): boolean => UNWELL.test(toStatus(cell));
+
 /** Returns whether a column's heading or its cells show that it holds a status. */
 export function holdsStatus(column: Column, set: ColumnSet): boolean {
-  if (set.isFixed(column)) return set.list("status").includes(column);
+  if (set.isFixed(column)) return set.list("status").includes(column) && column.subject !== "detail";
   if (column.isNumeric || !set.list(IGNORE_COLUMN, "status").includes(column)) return false;
 
   const values = countValues(column) > MAX_STATUSES ? [] : [...new Set(column.filled)];
@@ -53,36 +53,24 @@ export function holdsStatus(column: Column, set: ColumnSet): boolean {
   return hasLive && (column.subject === "state" || (column.subject === "environment" && !values.some(isEnvironment)));
 }
 
-export interface StatusDoubt {
-  readonly column: Column;
-  /** The statuses of running clusters. If no word is known, that is the commonest. */
-  readonly running: readonly string[];
-  /** The others, apart from those that are known to be out of service. */
-  readonly others: readonly string[];
-}
+const FLAG_HEADING = /^(?:(?:is |still )?active|aktiv|in (?:scope|use|service)|includ\S+(?: in .*)?|enabled)$/;
+export const MANAGEMENT = /^(?:management|mgmt|hub|local)(?: cluster)?(?: \(.*\))?$/i;
+const WORKLOAD = /^(?:workload|spoke|downstream)(?: cluster)?(?: \(.*\))?$/i;
 
-/** Finds a status column that has values which may or may not count. */
-export function findStatusDoubt(set: ColumnSet): StatusDoubt | undefined {
-  const sizes = set.list("machines", "workers");
-  const isUnbuilt = (cell: string, row: number) =>
-    PLANNED.test(cell) && sizes.length > 0 && sizes.every(({values}) => !values[row]);
-
-  for (const column of set.all.filter((each) => holdsStatus(each, set))) {
-    const cells = column.cells
-      .map((cell) => (PLACEHOLDER.test(cell) ? "" : toStatus(cell)))
-      .filter((cell, row) => cell && !RETIRED.test(cell) && !isUnbuilt(cell, row));
-    const statuses = groupSort(
-      cells,
-      ({length}) => -length,
-      (cell) => cell
-    );
-    const known = statuses.filter((status) => isInService(status) || UNWELL.test(status));
-    const guessed = known.some(isInService)
-      ? []
-      : statuses.filter((status) => !known.includes(status) && !PLANNED.test(status)).slice(0, 1);
-    const running = [...guessed, ...known];
-    const others = statuses.filter((status) => !running.includes(status));
-    if (running.length && others.length && statuses.length <= MAX_STATUSES) return {column, running, others};
-  }
-  return undefined;
+/** Returns the test for the cells that leave a row out, if a column is a flag, a date of retirement or a cluster's role. */
+export function findRowFilter(
+  {words, filled, isNumeric}: Column,
+  set: ColumnSet,
+  today = ""
+): ((cell: string) => boolean) | undefined {
+  const hasPassed = (cell: string) => {
+    const parsed = parsePartialDate(cell.slice(0, 10));
+    return "date" in parsed && (!today || parsed.date <= today);
+  };
+  if (isNumeric) return undefined;
+  if (RETIRED.test(words) && !words.includes("date")) return (cell) => isInService(cell) || hasPassed(cell);
+  if (set.find("node") && words === "template") return (cell) => cell.toLowerCase() === "true";
+  // The management clusters are what Headroom sizes, and not part of the fleet.
+  if (!set.find("node") && filled.some((cell) => WORKLOAD.test(cell))) return (cell) => MANAGEMENT.test(cell);
+  return FLAG_HEADING.test(words) ? (cell) => NO.test(cell) : undefined;
 }

@@ -9,17 +9,17 @@ import {sumClustersAndMachinesInProfiles} from "../../lib/inputs/scenario/parse.
 import {IGNORE_COLUMN} from "../table/fields.js";
 import type {InventoryImportOptions} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables, quoteHeadings} from "../table/messages.js";
-import {convertRowsToClusterProfiles, type ImportedClusterProfile} from "./cluster-rows.js";
+import {applyReading, type Ledger, type ReadableTable} from "./apply-reading.js";
+import type {ImportedClusterProfile} from "./cluster-rows.js";
 import {type Column, estimateNumber, PLACEHOLDER} from "./columns.js";
 import type {MappedList} from "./map-list.js";
-import {describeAnswers, mapHeadings, type Question} from "./questions.js";
-import {type FleetTable, readFleetTable} from "./read-list.js";
+import {formatFlag} from "./open-items.js";
+import {editColumns, type Reading, UNBUILT_ROW} from "./reading.js";
 
-/** One table of a file, with its clusters. */
-export interface FleetPart {
-  readonly list: MappedList;
-  readonly table: FleetTable;
-  readonly clusters: readonly ImportedClusterProfile[];
+/** One table of a file, with its reading and what came of it. */
+export interface FleetPart extends Ledger {
+  readonly list: MappedList & ReadableTable;
+  readonly reading: Reading;
 }
 
 /** The fleet that a list gives for a later date. */
@@ -39,7 +39,6 @@ interface LaterFleet extends DatedTarget {
 
 export interface Targets {
   readonly targets: readonly DatedTarget[];
-  readonly question: Question | undefined;
   readonly notes: readonly string[];
   /** The plan's growth, if the user chose a target. */
   readonly settings: ScenarioInput;
@@ -88,9 +87,8 @@ export function readTargets(
   });
 
   const chosen = later.filter(({isChosen}) => isChosen);
-  const question = later.length ? offerTargets(later, tables) : undefined;
   const leftOut = columns.filter(({heading}) => !chosen.some(({headings}) => headings.includes(heading)));
-  const answers = question && !chosen.length ? describeAnswers(question.answers.slice(1), tables) : undefined;
+  const answers = chosen.length ? undefined : later.map((target) => offerTarget(target, tables)).join(". ");
   const notes = [
     ...(leftOut.length
       ? [
@@ -108,14 +106,14 @@ export function readTargets(
     )
   ];
   const today = parts.flatMap(({clusters}) => clusters);
-  return {targets: later.map(({rows: _, ...target}) => target), question, notes, ...planGrowth(today, chosen)};
+  return {targets: later.map(({rows: _, ...target}) => target), notes, ...planGrowth(today, chosen)};
 }
 
 const countOf = ({clusters, machines}: DatedTarget) => ({clusters, machines});
 
 /** Reads a table again, with the cells of a later date in place of today's. An empty cell means no change. */
 function readAtDate(
-  {list, table, clusters}: FleetPart,
+  {list, reading, clusters}: FleetPart,
   date: string,
   tables: InventoryImportLookupTables,
   options: InventoryImportOptions
@@ -126,9 +124,7 @@ function readAtDate(
 
   const counts = set.list("clusters", "sites");
   const isReplaced = ({index}: Column) => later.some(({alternativeTo}) => alternativeTo === index);
-  const totals = [...(table.scopes ?? [])].flatMap(([column, scope]) =>
-    scope === "row" && !isReplaced(column) ? column : []
-  );
+  const totals = [...list.scopes].flatMap(([column, scope]) => (scope === "row" && !isReplaced(column) ? column : []));
   // A total of all roles is out of date once one of them changes.
   const checks = set.find("workers") ? set.list("machines").filter((column) => !isReplaced(column)) : [];
   const rows = source.rows.map((row) => {
@@ -151,38 +147,31 @@ function readAtDate(
       }
     return {...row, cells};
   });
-  const read = readFleetTable({...list, source: {...source, rows}}, tables, options, table.scopes);
-  return convertRowsToClusterProfiles(read, options.scenario ?? {});
+  const built = new Set(
+    list.keys.filter((_, row) => later.some(({index}) => estimateNumber(rows[row]?.cells[index] ?? "") > 0))
+  );
+  // A cluster that is not built today can be by then.
+  const marks = Object.entries(reading.rows ?? {}).filter(
+    ([key, {reason}]) => reason !== UNBUILT_ROW || !built.has(key)
+  );
+  const ledger = applyReading(
+    {...list, source: {...source, rows}},
+    {...reading, rows: Object.fromEntries(marks)},
+    options.scenario ?? {},
+    tables
+  );
+  const invalid = ledger.results.findIndex(({state}) => state === "open");
+  const result = ledger.results[invalid];
+  if (result?.state === "open") throw new Error(`${rows[invalid]?.place}: for the target, ${result.item.reason}`);
+  return ledger.clusters;
 }
 
-function offerTargets(later: readonly LaterFleet[], tables: InventoryImportLookupTables): Question {
-  const map = (field: string, headings: readonly string[]) =>
-    mapHeadings(
-      field,
-      headings.map((heading) => ({heading}))
-    );
-  const none = {
-    label: "No",
-    totals: "",
-    choices: {
-      columns: map(
-        IGNORE_COLUMN,
-        later.flatMap(({headings}) => headings)
-      )
-    }
-  };
-  const answers = later.map((target) => ({
-    label: `By ${formatMonthAndYear(target.date)}`,
-    totals: formatInventoryImportMessage(tables, "clusters/totals", countOf(target)),
-    choices: {columns: map("target", target.headings)}
-  }));
-  const chosen = answers.filter((_, position) => later[position]?.isChosen);
-  return {
-    text: formatInventoryImportMessage(tables, "clusters/ask-target"),
-    answers: [none, ...answers],
-    chosen: chosen.length > 1 ? undefined : (chosen[0] ?? none)
-  };
-}
+const offerTarget = (target: LaterFleet, tables: InventoryImportLookupTables): string =>
+  formatInventoryImportMessage(tables, "clusters/offer", {
+    ...countOf(target),
+    date: formatMonthAndYear(target.date),
+    flag: formatFlag(editColumns(target.headings, {field: "target"}))
+  });
 
 /**
  * Returns the growth that reaches the chosen fleets. If only the counts of today's rows change, each row gets its own

@@ -3,26 +3,25 @@
 import {sort, sum} from "d3-array";
 import type {DecodedSheet, DecodedTableText} from "../../lib/common/text/files.js";
 import {formatTruncatedList} from "../../lib/common/text/message-template.js";
-import {describeSheets} from "../../lib/common/text/sheets.js";
+import {describeSheets, findSheet} from "../../lib/common/text/sheets.js";
 import type {MessageKey} from "../../lib/inputs/catalog/messages.js";
 import type {InventoryImportOptions} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "../table/messages.js";
-import type {ListSource} from "../table/raw-table.js";
+import type {ListSource, RawImportedTable} from "../table/raw-table.js";
 import {getSheetText, identifyHeader, stackSheets} from "../table/sheets.js";
-import {findChosenSheets} from "./choices.js";
 import type {Column} from "./columns.js";
 import {namesClusters, SIZE_FIELDS} from "./count-columns.js";
 import {namesIdentifier} from "./headings.js";
-import {type MappedList, mapFleetTable, parseFleetTable} from "./map-list.js";
-import type {Ambiguity} from "./questions.js";
+import {type MappedList, mapFleetTable, type SheetSource} from "./map-list.js";
+import type {OpenItem} from "./row-results.js";
 import {
   areParts,
   type Candidate,
-  dropRepeats,
   groupByHeader,
   isGrouped,
   listMissing,
   listsClusters,
+  mayRepeat,
   rateDetail,
   type Series,
   sumsUp
@@ -35,16 +34,20 @@ export type FleetSource = ListSource | DecodedTableText;
 /** The tables of a file that list the fleet. Only a workbook can have several, if its sheets have different headers. */
 export interface FleetFile {
   readonly lists: readonly MappedList[];
-  /** The names of the sheets that are read. It is empty unless the file has several. */
-  readonly sheets: readonly string[];
-  /** Whether the user chose those sheets, now or at an earlier import. */
-  readonly isChosen?: boolean;
+  /** The sheets that are read, each with the list that has its rows. A sheet that only adds columns has none. */
+  readonly sheets: readonly {
+    readonly name: string;
+    readonly table: RawImportedTable;
+    readonly list: MappedList | undefined;
+  }[];
   /** The notes on the encoding and the sheets. */
   readonly notes: readonly string[];
   readonly warnings?: readonly string[];
   readonly omissions?: readonly string[];
-  readonly ambiguity?: Ambiguity | undefined;
+  readonly open?: OpenItem | undefined;
 }
+
+type SheetParser = (sheet: SheetSource) => RawImportedTable;
 
 /**
  * Parses a file and maps the columns of its tables.
@@ -53,17 +56,21 @@ export interface FleetFile {
  */
 export function mapFleetFile(
   contents: FleetSource,
+  parse: SheetParser,
   tables: InventoryImportLookupTables,
   options: InventoryImportOptions
 ): FleetFile {
-  const {text, notes, sheets} =
-    typeof contents !== "string" && "text" in contents ? contents : {text: contents, notes: [], sheets: undefined};
-  if (sheets) return mapWorkbook(sheets, tables, options);
-  return {lists: [mapFleetTable(parseFleetTable(text, tables, options), tables, options)], sheets: [], notes};
+  const decoded = typeof contents !== "string" && "text" in contents ? contents : undefined;
+  if (decoded?.sheets) return mapWorkbook(decoded.sheets, parse, tables, options);
+
+  const table = parse({name: "", contents: decoded?.text ?? (contents as ListSource), struckRows: decoded?.struckRows});
+  const list = mapFleetTable(table, tables, options);
+  return {lists: [list], sheets: [{name: "", table, list}], notes: decoded?.notes ?? []};
 }
 
 function mapWorkbook(
   all: readonly DecodedSheet[],
+  parse: SheetParser,
   tables: InventoryImportLookupTables,
   options: InventoryImportOptions
 ): FleetFile {
@@ -71,12 +78,15 @@ function mapWorkbook(
   const leaveOut = (series: Series, id: MessageKey<"sheets">) => {
     for (const {sheet} of series) reasons.set(sheet, formatInventoryImportMessage(tables, `sheets/${id}`));
   };
-  const chosen = findChosenSheets(all, options);
+  const read = (sheet: DecodedSheet) => {
+    const table = parse({name: sheet.name, contents: getSheetText(sheet), struckRows: sheet.struckRows});
+    return describeSheet(sheet, mapFleetTable(table, tables, options));
+  };
+  const named = options.sheets?.map((name) => findSheet(all, name));
+  const chosen = named && all.filter((sheet) => named.includes(sheet));
   const {candidates, unreadable} = chosen
-    ? {candidates: chosen.map((sheet) => readSheet(sheet, tables, options)), unreadable: []}
-    : findCandidates(all, tables, options);
-  if (chosen && !options.sheets)
-    for (const sheet of all) reasons.set(sheet, formatInventoryImportMessage(tables, "sheets/remembered"));
+    ? {candidates: chosen.map(read), unreadable: []}
+    : findCandidates(all, read, tables);
 
   const inService = candidates.filter(({sheet}) => chosen || !isOutOfService(sheet.name));
   if (inService.length)
@@ -86,11 +96,8 @@ function mapWorkbook(
     );
 
   // The most detailed series is the fleet. Another can repeat it, sum it up, or list further clusters.
-  const versions: Candidate[] = [];
   const [main = [], ...others] = sort(
-    groupByHeader(inService.length ? inService : candidates).map((series) =>
-      chosen ? series : dropRepeats(series, versions, leaveOut, options)
-    ),
+    groupByHeader(inService.length ? inService : candidates),
     (series) => -rateDetail(series),
     (series) => -sum(series, ({table}) => table.rows.length)
   );
@@ -110,57 +117,61 @@ function mapWorkbook(
       const params = {sheets: listNames(series), names: listQuotedRowNames(missing.map((name) => ({name})))};
       if (missing.length) warnings.push(formatInventoryImportMessage(tables, "sheets/unmatched", params));
     } else if (!chosen && (sumsUp(series, main) || sumsUp(series, known))) leaveOut(series, "summary");
-    else if (chosen || listsClusters(series)) further.push(series);
+    else if (chosen || listsClusters(series) || areParts([...main, ...series], options)) further.push(series);
   }
 
   // Sheets that are all named for places or environments are parts of one fleet, however each is laid out.
-  const isSettled = chosen !== undefined || (!versions.length && areParts([...main, ...further.flat()], options));
+  const isSettled = chosen !== undefined || areParts([...main, ...further.flat()], options);
+  const versions = areParts(main, options) ? [] : main.filter((candidate) => mayRepeat(candidate, main));
   const parts = isSettled ? [main, ...further] : [main];
-  const used = all.filter((sheet) => [...parts.flat(), ...joined].some((candidate) => candidate.sheet === sheet));
+  const used = sort([...parts.flat(), ...joined], ({sheet}) => all.indexOf(sheet));
   const stacked = parts.map((series) =>
     parts.flat().length > 1 ? stackSheets(series) : (series[0] as Candidate).table
   );
-  const headings = stacked.flatMap((table) => table.headings);
   const lists = stacked.map((table, position) => {
     const extended = position ? table : joined.reduce((own, other) => joinClusters(own, other, main), table);
-    return mapFleetTable(extended, tables, options, headings);
+    return mapFleetTable(extended, tables, options);
   });
 
+  const places = further.filter((series) => areParts([...main, ...series], options));
   const readings = [
     [...main, ...joined],
     ...versions.map((version) => [version]),
-    ...(versions.length + further.length ? [[...main, ...joined, ...versions, ...further.flat()]] : []),
-    ...(further.length > 1 ? further.map((series) => [...main, ...joined, ...series]) : []),
+    ...(places.length && places.length < further.length ? [[...main, ...joined, ...places.flat()]] : []),
+    ...(further.length ? [[...main, ...joined, ...further.flat()]] : []),
     ...further
   ];
-  const ambiguity: Ambiguity = {
-    text: formatInventoryImportMessage(tables, "sheets/ask"),
+  const open: OpenItem = {
+    kind: "sheets",
+    reason: formatInventoryImportMessage(tables, "open/sheets"),
+    headings: [],
     answers: readings.map((reading) => {
       const names = all.filter((sheet) => reading.some((candidate) => candidate.sheet === sheet));
-      return {label: formatTruncatedList(listQuotedRowNames(names)), choices: {sheets: names.map(({name}) => name)}};
+      return {label: formatTruncatedList(listQuotedRowNames(names)), edit: {sheets: names.map(({name}) => name)}};
     })
   };
   return {
     lists,
-    sheets: used.map(({name}) => name),
-    isChosen: chosen !== undefined,
-    notes: describeSheets(all, used, reasons),
+    sheets: used.map((candidate) => ({
+      name: candidate.sheet.name,
+      table: candidate.table,
+      list: lists[parts.findIndex((series) => series.includes(candidate))]
+    })),
+    notes: describeSheets(
+      all,
+      used.map(({sheet}) => sheet),
+      reasons
+    ),
     warnings,
     omissions: unreadable,
-    ambiguity: !isSettled && readings.length > 1 ? ambiguity : undefined
+    open: !isSettled && readings.length > 1 ? open : undefined
   };
 }
 
 const listNames = (series: Series): string[] => listQuotedRowNames(series.map(({sheet}) => sheet));
 
-function readSheet(
-  sheet: DecodedSheet,
-  tables: InventoryImportLookupTables,
-  options: InventoryImportOptions
-): Candidate {
-  const table = parseFleetTable(getSheetText(sheet), tables, options);
-  const list = mapFleetTable(table, tables, {...options, cells: undefined});
-  const {set, kind} = list;
+function describeSheet(sheet: DecodedSheet, list: MappedList): Candidate {
+  const {set, kind, source: table} = list;
   const total = (columns: readonly Column[]) => sum(columns, ({values}) => sum(values));
   const labels =
     set.find("clusters") || !set.find("name") ? set.all.filter(({isNumeric}) => !isNumeric) : set.list("name");
@@ -174,14 +185,14 @@ function readSheet(
 /** Returns the visible sheets that are lists, or else the likeliest sheet, and a note on each that cannot be read. */
 function findCandidates(
   all: readonly DecodedSheet[],
-  tables: InventoryImportLookupTables,
-  options: InventoryImportOptions
+  readSheet: (sheet: DecodedSheet) => Candidate,
+  tables: InventoryImportLookupTables
 ): {candidates: Candidate[]; unreadable: string[]} {
   const unreadable: string[] = [];
   const read = all.flatMap((sheet) => {
     if (sheet.status !== "likeliest" && (sheet.isHidden || (!sheet.text && sheet.status !== "oversize"))) return [];
     try {
-      return readSheet(sheet, tables, options);
+      return readSheet(sheet);
     } catch (error) {
       if (sheet.status === "likeliest") throw error;
       const problem = sheet.text ? (error as Error).message : "is too large. Save it as CSV";

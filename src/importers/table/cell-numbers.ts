@@ -21,20 +21,17 @@ export type CellParser = (
   constraints: NumberParseOptions
 ) => number;
 
-/** The error for one invalid cell, which the user can correct or skip in the preview. */
+/** The error for one invalid cell. */
 export class CellError extends Error {
   readonly row: RawImportedTableRow;
   readonly column: Pick<ColumnToFieldMapping, "heading" | "index" | "field">;
+  readonly problem: string;
 
   constructor(row: RawImportedTableRow, column: CellError["column"], problem: string) {
     super(`${row.place}, column ${column.heading}: ${problem}`);
     this.row = row;
     this.column = column;
-  }
-
-  /** Whether the cell has no number at all, so that a rule for its whole column would settle it. */
-  get lacksNumber(): boolean {
-    return this.column.field !== "growth" && !isNumericCell(this.row.cells[this.column.index] ?? "");
+    this.problem = problem;
   }
 }
 

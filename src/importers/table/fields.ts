@@ -71,15 +71,17 @@ export const inventoryFieldsByFileKind: Readonly<
 > = {
   classes: {
     name: {label: "Cluster name", type: "text"},
-    clusters: {label: "Cluster count", isRepeatable: true},
+    region: {label: "Region", type: "text"},
     machines: {label: "Nodes", isRepeatable: true},
+    controlPlaneMachines: {label: "Control plane machines", isRepeatable: true},
+    workers: {label: "Workers", isRepeatable: true},
+    otherMachines: {label: "Additional nodes", isRepeatable: true},
+    clusters: {label: "Cluster count", isRepeatable: true},
+    status: {label: "Cluster status", type: "filter"},
     machinesPerCluster: {label: "Nodes per cluster", convertsTo: "machines", isRepeatable: true},
     machinesInRow: {label: "Nodes in the whole row", convertsTo: "machines", isRepeatable: true},
-    workers: {label: "Workers", isRepeatable: true},
     workersPerCluster: {label: "Workers per cluster", convertsTo: "workers", isRepeatable: true},
     workersInRow: {label: "Workers in the whole row", convertsTo: "workers", isRepeatable: true},
-    otherMachines: {label: "Additional nodes", isRepeatable: true},
-    controlPlaneMachines: {label: "Control plane machines", isRepeatable: true},
     controlPlaneReplicas: {label: "Control plane replicas"},
     machineDeployments: {label: "Node pool count"},
     nodePool: {label: "Node pool name", type: "text"},
@@ -88,7 +90,6 @@ export const inventoryFieldsByFileKind: Readonly<
     sites: {label: "Site count"},
     zones: {label: "Zones per cluster"},
     provider: {label: "Cluster provider", type: "text"},
-    region: {label: "Region", type: "text"},
     city: {label: "City", type: "text"},
     state: {label: "State or province", type: "text"},
     country: {label: "Country", type: "text"},
@@ -99,7 +100,6 @@ export const inventoryFieldsByFileKind: Readonly<
     largestWorkers: {label: "Workers in the largest cluster"},
     share: {label: "Region share"},
     role: {label: "Cluster role", type: "filter"},
-    status: {label: "Cluster status", type: "filter"},
     id: {label: "Cluster ID", type: "filter"}
   },
   ownHosts: {
@@ -212,7 +212,7 @@ export function parseColumnMapping(text: string): FieldIdByColumnHeading {
   );
 }
 
-/** Parses HEADING=RULE pairs. A rule is "sum", the word beside the number to use, "skip", or a number to fill in. */
+/** Parses HEADING=RULE and HEADING:VALUE=MEANING pairs. */
 export function parseCellRules(text: string): Readonly<Record<string, string>> {
   const pairs =
     splitPairs(text) ?? throwInvalidValue('must be HEADING=RULE pairs, such as "Nodes=sum,Masters=3"', text);

@@ -2,14 +2,14 @@
 // their columns to fields, and skips total rows and rows that should not count.
 
 import {group} from "d3-array";
-import {parseEncoding} from "../../lib/common/text/encodings.js";
 import {isKubectlTopOutput} from "../../lib/common/text/kubectl-top.js";
 import type {NumberParseOptions} from "../../lib/common/text/numbers.js";
-import {quoteForMessage, withErrorPrefix} from "../../lib/common/text/parse.js";
+import {quoteForMessage} from "../../lib/common/text/parse.js";
 import type {SheetJoin, TableParseOptions} from "../../lib/common/text/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import type {Geography} from "../fleet/geography.js";
 import {countFleetHeadings} from "../fleet/headings.js";
+import {recallReading} from "../fleet/remembered.js";
 import {readAnnotatedCell} from "./annotated-cells.js";
 import {createCellParser} from "./cell-numbers.js";
 import {inferColumnsFromCells} from "./column-inference.js";
@@ -42,13 +42,7 @@ import {MAX_IMPORTED_LIST_ROWS, parseRawImportedTable} from "./source.js";
 import type {InventoryToolOutputFormat} from "./tool-formats.js";
 import {findDataRows, findNameColumn} from "./total-rows.js";
 
-export interface RowEdit {
-  readonly isSkipped?: boolean;
-  /** The new text of some cells, by their column's index. */
-  readonly cells?: Readonly<Record<number, string>>;
-}
-
-/** How the user wants a file to be read. A plan remembers these for its cluster list. */
+/** How the user wants a file to be read. For a cluster list, these edit its reading. */
 export interface ImportChoices {
   /** The corrections to the detected column mapping. */
   readonly columns?: FieldIdByColumnHeading | undefined;
@@ -63,8 +57,8 @@ export interface ImportChoices {
 export interface InventoryImportOptions extends ImportChoices {
   /** The current ISO date. A cluster list's earlier columns are not offered as targets. */
   readonly today?: string | undefined;
-  /** The user's corrections to the rows of a cluster list, by each row's place, such as "row 7". */
-  readonly edits?: Readonly<Record<string, RowEdit>>;
+  /** Whether the user reviewed a cluster list's reading, so that the plan remembers it even without an edit. */
+  readonly isConfirmed?: boolean;
   /** Looks up the places in a cluster list. Without it, only headings identify regions, and none is located. */
   readonly geography?: Geography | undefined;
   /** Whether a list only resizes a saved plan, whose growth stays. --classes does, as CI jobs need. */
@@ -141,16 +135,13 @@ export function buildInventoryParseOptions(
     countKnownHeadings: list === "classes" ? countFleetHeadings : (names) => countMappedColumns(mapColumns(names)),
     maxRows: MAX_IMPORTED_LIST_ROWS + 1,
     sheets,
-    encoding: encoding ?? (list === "classes" ? recallEncoding(scenario) : undefined),
+    encoding: encoding ?? (list === "classes" ? recallReading(scenario).encoding : undefined),
     keepsDollarSigns: list === "vmSizes",
-    ...(list === "classes" && {mayBeHeader: (names) => countFleetHeadings(names) > 1}),
+    ...(list === "classes" && {mayBeHeader: (names) => countFleetHeadings(names) > 1, readsStruckRows: true}),
     ...(list === "milestones" && {findDateColumn: (names) => findColumn(names, "date")?.index}),
     ...(list === "ownHosts" && {findJoin: (names, others) => findUsageJoin(mapColumns(names), mapColumns(others))})
   };
 }
-
-const recallEncoding = ({fleetEncoding}: ScenarioInput = {}): string | undefined =>
-  fleetEncoding ? withErrorPrefix("the plan's fleetEncoding", () => parseEncoding(fleetEncoding)) : undefined;
 
 /** Joins a sheet of usage per host, such as Live Optics exports, to a host list that has no memory usage. */
 function findUsageJoin(hosts: HeaderRowFieldMapping, other: HeaderRowFieldMapping): SheetJoin | undefined {
@@ -237,9 +228,9 @@ function lacksHostSizes({tool, columns, source}: MappedTable): boolean {
 export function readInventoryRows(
   inventory: RawTableWithColumnMapping,
   list: InventoryFileKind,
-  tables: InventoryImportLookupTables,
-  {dataRows, notes: totalNotes} = findDataRows(inventory.source, inventory.columns, list)
+  tables: InventoryImportLookupTables
 ): ParsedInventoryTable {
+  const {dataRows, notes: totalNotes} = findDataRows(inventory.source, inventory.columns, list);
   const {source, layout, tool} = inventory;
   const notes = [...source.notes, ...checkCompetingColumns(inventory, list, tables)];
 
@@ -249,11 +240,10 @@ export function readInventoryRows(
   const getHeading = (field: string) => columns.get(field)?.heading ?? "";
   const parseCell = createCellParser({...source, rows: dataRows}, inventory, list);
 
-  // A count column says how many clusters or hosts a row stands for, whatever its name.
-  const countField = {classes: "clusters", ownHosts: "hosts"}[list as string];
+  // A count column says how many hosts a row stands for, whatever its name.
   const named =
-    countField && !source.isFromObjects && nameColumn?.field === "name" && !columns.has(countField)
-      ? splitRowsByName(dataRows, nameColumn.index, countField, tables)
+    list === "ownHosts" && nameColumn?.field === "name" && !columns.has("hosts")
+      ? splitRowsByName(dataRows, nameColumn.index, "hosts", tables)
       : {rows: dataRows, notes: []};
 
   let rows = named.rows.map((row): ParsedInventoryRow => {
@@ -281,8 +271,8 @@ export function readInventoryRows(
 }
 
 /** Returns a note on how a column's cells were read, if any has more than a number. */
-function describeAnnotatedCells(
-  rows: readonly ParsedInventoryRow[],
+export function describeAnnotatedCells(
+  rows: readonly RawImportedTableRow[],
   {heading, index, field}: ColumnToFieldMapping,
   list: InventoryFileKind,
   tables: InventoryImportLookupTables
@@ -333,7 +323,13 @@ function filterRows(
 const MAX_LISTED_COLUMNS = 40;
 
 /** Describes a list's format, column mapping and ignored columns as lines for the terminal. */
-export function describeInventoryFormatAndColumns({format, columns}: DetectedFormatAndColumnMapping): string[] {
+export function describeInventoryFormatAndColumns({
+  format,
+  columns
+}: {
+  readonly format: string;
+  readonly columns: readonly Pick<ColumnToFieldMapping, "heading" | "field">[];
+}): string[] {
   const mapped = columns.flatMap(({heading, field}) => (field === IGNORE_COLUMN ? [] : `${heading}=${field}`));
   const ignored = columns.flatMap(({heading, field}) => (field === IGNORE_COLUMN ? {name: heading} : []));
   return [

@@ -8,10 +8,19 @@ export interface RawImportedTableRow extends ImportedTableRow {
   readonly section?: number;
   /** The name of the row's sheet, if the list has several. */
   readonly sheet?: string;
+  readonly isStruck?: boolean;
   /** Whether something besides its provider shows that a cloud service runs the cluster's control plane. */
   readonly isManaged?: boolean;
   /** The type of a cluster's control plane, if its Kubernetes objects show that it is managed or hosted. */
   readonly controlPlaneType?: ControlPlaneType | undefined;
+}
+
+/** A row of a sheet that is no record, such as a title. */
+export interface Aside {
+  readonly number: number;
+  readonly cells: readonly string[];
+  /** Why it is skipped, or `undefined` for a header. */
+  readonly reason: string | undefined;
 }
 
 /** A shell command that writes the whole fleet to a file, which can be imported instead. */
@@ -30,6 +39,10 @@ export interface RawImportedTable {
   readonly title: string;
   /** The cells of the row directly above the header, which can head a section or several columns. */
   readonly cellsAbove?: readonly string[] | undefined;
+  /** The number of the header's row, or 0 if there is none. It is absent for records. */
+  readonly headerRow?: number;
+  readonly isTransposed?: boolean;
+  readonly asides?: readonly Aside[];
   readonly notes: readonly string[];
   /** The notes that say that a cluster's size is assumed, or that it may not be in use. */
   readonly warnings?: readonly string[];

@@ -40,7 +40,7 @@ export function parseJsonOrYamlRecords(
   const head = text.slice(0, MAX_PREAMBLE_LENGTH);
   const jsonStart = head.search(/^[ \t]*(?:\[\s*[[{\]]|\{\s*["}])/m);
   const yamlStart = head.search(
-    /^(?:apiVersion: |kind: |- \w[\w ]*:\s|(?:---\r?\n)\w+:\s|- &\w|[\w.-]+: &\w|\w+:\r?\n *(?:- | \w+:))/m
+    /^(?:apiVersion: |kind: |- \w[\w ]*:\s|(?:---\r?\n)\w+:\s|- &\w|[\w.-]+: &\w|\w+:\r?\n *(?:- | \w+:)|[\w.-]+:(?: +#.*)?\r?\n(?: *(?:#.*)?\r?\n)* +"?[\w.-]+"?:\s|[\w.-]+: \{ ?\w+: |- \{ ?\w+: )/m
   );
 
   const isJson = yamlStart < 0 ? jsonStart >= 0 || JSON_LABEL.test(head) : jsonStart >= 0 && jsonStart < yamlStart;
@@ -121,12 +121,27 @@ function unwrapRecords(document: unknown, isRow: RowTest): ParsedJsonOrYamlObjec
     );
   if (lists.length) return lists.flatMap(([, items]) => items).filter(isObject);
 
+  const [keyed] = findNestedObjects(document, (object) => isKeyedByName(object, isRow), 2);
+  if (keyed) return Object.entries(keyed).map(([name, record]) => ({name, ...(record as object)}));
+
   // Without recognized properties, return the likeliest records so that the user can map their columns.
   const arrays = Object.entries(document).flatMap(([key, value]) =>
     Array.isArray(value) && !/links$/i.test(key) ? [value] : []
   );
   const isWrapper = arrays.length === 1;
   return isWrapper ? arrays.flat().filter(isObject) : [document];
+}
+
+/** Returns whether an object maps names to rows, as `{shop: {nodes: 12}}` does. */
+function isKeyedByName(object: ParsedJsonOrYamlObject, isRow: RowTest): boolean {
+  const records = Object.values(object);
+  if (!records.length || !records.every(isObject)) return false;
+  const sample = records.slice(0, SAMPLED_ITEMS);
+  const isShared = (key: string) => sample.every((record) => key in record && !isObject(record[key]));
+  return (
+    sample.some((record) => isRow({name: "", ...record})) ||
+    (sample.length > 1 && Object.keys(sample[0] ?? {}).some(isShared))
+  );
 }
 
 /**

@@ -32,12 +32,12 @@ const mayListSeveralNames = (cell: string): boolean =>
   NAME_SEPARATOR.test(cell) || NAME_RANGE.test(cell.slice(0, 200)) || listsIdentifiers(cell);
 
 /** Gives each cluster or host that a name cell lists its own row, and reports the cells that may list several. */
-export function splitRowsByName(
-  rows: readonly RawImportedTableRow[],
+export function splitRowsByName<Row extends RawImportedTableRow>(
+  rows: readonly Row[],
   index: number,
   countField: string,
   tables: InventoryImportLookupTables
-): {rows: RawImportedTableRow[]; notes: string[]} {
+): {rows: Row[]; notes: string[]} {
   const named = rows.map((row) => {
     const name = toOneLine(row.cells[index] ?? "");
     return {row, name, names: splitNames(name)};

@@ -1,6 +1,7 @@
 // Detects the syntax of an imported list, and reads it into headings and rows.
 
 import {greatest} from "d3-array";
+import {isTableBorderLine} from "../../lib/common/text/aligned-tables.js";
 import {type DelimitedRow, MAX_TABLE_CELLS} from "../../lib/common/text/delimited.js";
 import {formatTruncatedList} from "../../lib/common/text/message-template.js";
 import {type ParsedTextTable, readTextTable} from "../../lib/common/text/tables.js";
@@ -15,7 +16,7 @@ import {rearrangeMilestones} from "../milestones/milestone-layouts.js";
 import {isNumericCell} from "./cell-numbers.js";
 import {countMappedColumns, type HeaderRowFieldMapping, normalizeColumnHeading} from "./column-mapping.js";
 import type {InventoryFileKind} from "./fields.js";
-import type {RawImportedTable, RawImportedTableRow} from "./raw-table.js";
+import type {Aside, RawImportedTable, RawImportedTableRow} from "./raw-table.js";
 import {flattenRecord, type ParsedJsonOrYamlObject, parseJsonOrYamlRecords, parseKeyValueRecords} from "./records.js";
 
 export const MAX_IMPORTED_LIST_ROWS = 50_000;
@@ -31,12 +32,14 @@ const syntaxBySeparator: Readonly<Record<string, string>> = {
  * Reads the headings and rows of an imported list from a text table, JSON, YAML or another supported syntax. If no row
  * has the required headings, it takes the likeliest row as the header, so that the user can map the columns.
  *
+ * @param headerRow The number of the header's row, or 0 for none, if the user chose it.
  * @throws Error if the text is malformed or too large
  */
 export function parseRawImportedTable(
   text: string,
   list: InventoryFileKind,
-  mapColumns: (cells: readonly string[]) => HeaderRowFieldMapping
+  mapColumns: (cells: readonly string[]) => HeaderRowFieldMapping,
+  headerRow?: number
 ): RawImportedTable {
   const isRow = (record: ParsedJsonOrYamlObject) =>
     isKubernetesObject(record) || mapColumns([...flattenRecord(record).keys()]).hasRequiredFields;
@@ -78,6 +81,8 @@ export function parseRawImportedTable(
     return table;
   };
   const table = readTable((names) => mapColumns(names).hasRequiredFields);
+  if (headerRow !== undefined) return convertTable(moveHeader(table, headerRow, readTable), list);
+
   const findFleet = () =>
     list === "classes" ? findFleetHeader(readTable, (names) => Boolean(mapColumns(names).tool)) : undefined;
   // A later table with plainer headings must not replace the first one.
@@ -107,6 +112,30 @@ export function parseRawImportedTable(
     if (guess.header) return convertTable(guess, list);
   }
   return {...convertTable(table, list), headings: table.rows[0]?.cells ?? []};
+}
+
+/** Makes a row the header. The text is split again, because that row can show another separator. */
+function moveHeader(
+  first: ParsedTextTable,
+  number: number,
+  readTable: (isHeader: (names: readonly string[]) => boolean) => ParsedTextTable
+): ParsedTextTable {
+  const toLetters = (cells: readonly string[] = []) =>
+    cells
+      .join("")
+      .toLowerCase()
+      .replace(/[^\p{L}\d]/gu, "");
+  const letters = toLetters(first.rows.find((row) => row.number >= number)?.cells);
+  const second = readTable((names) => names.filter(Boolean).length > 1 && toLetters(names) === letters);
+  if (second.header?.number === number) return second;
+
+  const table = second.header ? second : first;
+  const below = table.rows.filter((row) => row.number > number && !isTableBorderLine(row.cells.join(" ")));
+  return {
+    ...table,
+    header: table.rows.find((row) => row.number === number),
+    bodyRows: below.map((row) => ({...row, place: `row ${row.number}`}))
+  };
 }
 
 const listRecordsAbove = ({rows, header}: Pick<ParsedTextTable, "rows" | "header">): DelimitedRow[] =>
@@ -193,6 +222,12 @@ function convertTable(
   const rows: RawImportedTableRow[] = [];
   const notes = joinedLines ? [`joined wrapped lines with the rows above them (${joinedLines})`] : [];
   const omissions: string[] = [];
+  const reasons = new Map<number, string>();
+  const above = allRows.filter(({number}) => number < (header?.number ?? 0));
+  const asides: Aside[] = [
+    ...above.map(({number, cells}) => ({number, cells, reason: "it is above the header"})),
+    ...(header ? [{number: header.number, cells: headings, reason: undefined}] : [])
+  ];
   let section = 0;
   let isOtherTable = false;
 
@@ -207,6 +242,11 @@ function convertTable(
     const {place} = row;
     const cells = joinBanner(row.cells);
     const line = cells.join(" ").trim();
+    const skip = (reason: string) => {
+      reasons.set(row.number, reason);
+      // The account of a cluster list names every skipped row.
+      if (list !== "classes") notes.push(`skipped ${place} because ${reason}`);
+    };
     if (normalizeColumnHeading(line) === headerKey) {
       section++;
       isOtherTable = false;
@@ -216,14 +256,18 @@ function convertTable(
       // kubectl prints other kinds below NAME. A table with the list's own headings has clusters.
       if (separator !== " " && startsTable(row, position)) omissions.push(note);
       isOtherTable = true;
-    } else if (separator === " " && FOOTNOTE.test(line)) notes.push(`skipped ${place} because it is a footnote`);
-    else if (TERMINAL_NOISE.test(line)) notes.push(`skipped ${place} because it is a prompt or log message`);
-    else if (!isOtherTable) rows.push({place, cells, section});
+    } else if (separator === " " && FOOTNOTE.test(line)) skip("it is a footnote");
+    else if (TERMINAL_NOISE.test(line)) skip("it is a prompt or log message");
+    else if (!isOtherTable) {
+      rows.push({place, cells, section});
+      continue;
+    }
+    if (isOtherTable && !reasons.has(row.number)) reasons.set(row.number, "it is in another table");
+    asides.push({number: row.number, cells: row.cells, reason: reasons.get(row.number)});
   }
 
-  const above = allRows.filter(({number}) => number < (header?.number ?? 0));
   const records = listRecordsAbove({rows: allRows, header});
-  if (records.length)
+  if (records.length && list !== "classes")
     notes.push(`skipped ${formatTruncatedList(records.map(({number}) => `row ${number}`))} above the header`);
 
   const title = above.flatMap(({cells}) => cells).join(" ");
@@ -236,6 +280,8 @@ function convertTable(
     separator,
     title,
     cellsAbove,
+    headerRow: header?.number ?? 0,
+    asides,
     notes,
     omissions
   };

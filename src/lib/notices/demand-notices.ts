@@ -12,7 +12,6 @@ import {type BomComponentRole, getLimitSubjectDisplayName, getProviderMetadata} 
 import {type FieldKey, type Scenario, scenarioFields} from "../inputs/scenario/fields.js";
 import {listRows} from "../inputs/scenario/fleet/normalize.js";
 import {getOptionLabel} from "../inputs/scenario/link.js";
-import {findBundledCapiVersion} from "../inputs/scenario/platform.js";
 import type {Notice, TraceableBomLine} from "../model/base/bill.js";
 import {getCapacityLimitRow} from "../model/base/context.js";
 import {
@@ -124,7 +123,7 @@ function buildExceededLimitNotices({limits, scenario}: PlanWithoutNotices, catal
 }
 
 /** Reports the limits that the plan meets only with tuned flags: the etcd quota, and the worst of the controllers'. */
-function checkRequiredFlags({limits, scenario}: PlanWithoutNotices, catalog: Catalog): Notice[] {
+function checkRequiredFlags({limits}: PlanWithoutNotices, catalog: Catalog): Notice[] {
   const exceeded = limits.flatMap(({id, withoutFlags, source, capacity}) =>
     withoutFlags?.status === "over" ? {id, source, capacity, use: toNumericLimitUsage(withoutFlags)} : []
   );
@@ -134,14 +133,13 @@ function checkRequiredFlags({limits, scenario}: PlanWithoutNotices, catalog: Cat
   return exceeded.flatMap((limit) => {
     const {id, source, use} = limit;
     if (id !== "etcd-db" && limit !== worst) return [];
-    const notice = limit === worst && findBundledCapiVersion(scenario) ? "flags-needed/installer" : "flags-needed";
     const capacity = toNumberBranchingOnSamples(limit.capacity);
     const params = {
       use: formatLimitUsage(use),
       capacity: formatToAboutThreeDigits(use.capacity),
       raised: capacity > use.capacity && formatToAboutThreeDigits(capacity)
     };
-    return createNotice(catalog, notice, params, {field: getLimitField(id, catalog), source});
+    return createNotice(catalog, "flags-needed", params, {field: getLimitField(id, catalog), source});
   });
 }
 

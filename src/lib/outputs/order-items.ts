@@ -13,8 +13,21 @@ import {
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import type {GrowthForecastMonth} from "../analyses/growth/forecast-month.js";
 import {sumQuantity} from "../analyses/growth/orders/describe.js";
-import {formatScheduleRegion, isVmOnServer, type OrderItem, roundQuantity} from "../analyses/growth/orders/item.js";
-import {getFirstOrder, isItemOf, listPendingOrders, type PendingOrder} from "../analyses/growth/orders/pending.js";
+import {
+  formatScheduleRegion,
+  isVmOnServer,
+  type OrderItem,
+  type Product,
+  roundQuantity
+} from "../analyses/growth/orders/item.js";
+import {
+  getFirstOrder,
+  isItemOf,
+  type License,
+  listApprovedPlatformLicenses,
+  listPendingItems,
+  listPendingOrders
+} from "../analyses/growth/orders/pending.js";
 import {getOrder, type Order} from "../analyses/growth/orders/schedule.js";
 import {buildOrderSchedule} from "../analyses/growth/orders/table.js";
 import {roundToNearestCent} from "../analyses/growth/prepayments.js";
@@ -22,7 +35,6 @@ import {lazy} from "../common/engine/value.js";
 import {lowerFirst} from "../common/text/format.js";
 import {formatMessage} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
-import type {ApprovedItem} from "../inputs/scenario/approval.js";
 import {getRegionProvider} from "../inputs/scenario/region-providers.js";
 import {isAddedHostLine} from "../model/cost/added-hosts.js";
 import {type CostLineItem, sumObjectStorageOnHostsTB} from "../model/cost/cost.js";
@@ -119,7 +131,8 @@ export function buildFirstOrderRows(
   const installed = lazy(() => toSource(planInstalledNodes(first.plan) ?? first.plan));
   const approvedRows = listPendingOrders(forecast).flatMap((pending) => {
     const {items, date, delivery} = pending;
-    return describe(items, listApprovedLicenses(pending, licenses, catalog), order.length ? installed() : first).map(
+    const bought = [...listHypervisorLicenses(items, catalog), ...listApprovedPlatformLicenses(pending, licenses)];
+    return describe(items, bought, order.length ? installed() : first).map(
       ({list, upfront, ...row}): PurchaseOrderRow => ({
         ...row,
         list: list === "order" ? "approved" : list,
@@ -236,17 +249,23 @@ function countSpares({kind, quantity, total}: OrderItem, line: CostLineItem, {co
   return servers && !joinsOthers && quantity >= servers.required ? servers.reserve : 0;
 }
 
+/** Counts the servers of other models that an order's region has before it. Later approvals do not count. */
+function countOtherServers(item: OrderItem, forecast: GrowthForecast): number {
+  const isOther = (product: Product) =>
+    product.unit === item.unit && product.region === item.region && !isItemOf(item, product);
+  const pending = listPendingItems(forecast);
+  const later = item.approval ? pending.slice(pending.indexOf(item) + 1) : [];
+  const held = sum(forecast.installed, ({product, quantity}) => (isOther(product) ? quantity : 0));
+  return Math.max(0, held - sum(later.filter(isOther), ({quantity}) => quantity));
+}
+
 /** Lists the unpriced network equipment and object storage software for an order of servers. */
 function listAccessories(item: OrderItem, forecast: GrowthForecast, texts: OrderTexts): PurchaseOrderRow[] {
   const {unit, region, quantity, total = quantity} = item;
   if (unit !== "servers" || quantity <= 0) return [];
 
-  const {periods, installed} = forecast;
-  const [{plan}] = periods;
-  const otherModels = installed.filter(
-    ({product}) => product.unit === unit && product.region === region && !isItemOf(item, product)
-  );
-  const owned = total - quantity + sum(otherModels, (held) => held.quantity);
+  const [{plan}] = forecast.periods;
+  const owned = total - quantity + countOtherServers(item, forecast);
   const objectTB = owned ? 0 : Math.ceil(sumObjectStorageOnHostsTB(region, plan));
   // The switches must also have ports for the later orders.
   const later = buildOrderSchedule(forecast).filter((other) => other.month > item.month && other.region === region);
@@ -266,8 +285,6 @@ function listAccessories(item: OrderItem, forecast: GrowthForecast, texts: Order
     }));
 }
 
-type License = Pick<ApprovedItem, "name" | "specification" | "unit" | "quantity">;
-
 function listHypervisorLicenses(items: readonly OrderItem[], catalog: Catalog): License[] {
   return groups(
     items.filter(({kind}) => kind === "license"),
@@ -280,21 +297,6 @@ function listHypervisorLicenses(items: readonly OrderItem[], catalog: Catalog): 
     const specification = formatMessage(catalog, "purchase/hypervisor-license", {product, servers});
     return {name: HYPERVISOR_LICENSE_NAME, specification, unit: "cores", quantity: sumQuantity(same, "license")};
   });
-}
-
-function listApprovedLicenses(
-  pending: PendingOrder,
-  licenses: readonly LicensePurchase[],
-  catalog: Catalog
-): License[] {
-  const {items, isFirst} = pending;
-  const hypervisors = listHypervisorLicenses(items, catalog);
-
-  // An approval from before 0.6.0 records no other licenses. If it is the first, it bought all that the user has.
-  const others = licenses.filter(
-    ({name, owned}) => isFirst && owned && hypervisors.every((other) => other.name !== name)
-  );
-  return [...hypervisors, ...(pending.licenses ?? others.map((license) => ({...license, quantity: license.owned})))];
 }
 
 /** Builds a license's row. It has a price only if the management plane's cost includes it. */

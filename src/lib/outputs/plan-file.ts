@@ -6,6 +6,7 @@ import {analyzeZoneClusterAndRegionOutages} from "../analyses/failure/failure.js
 import type {FailureAnalysis} from "../analyses/failure/messages.js";
 import {approvePlan, listLicensesToBuy} from "../analyses/growth/approve.js";
 import {forecastGrowth, type GrowthForecast} from "../analyses/growth/forecast.js";
+import {describeServerWithoutLicense} from "../analyses/growth/nominal-license.js";
 import {type RegionRow, toRegionRows} from "../analyses/regions/rows.js";
 import {recordResult} from "../analyses/saved/record.js";
 import {defineLazyProperties, lazy} from "../common/engine/value.js";
@@ -113,7 +114,11 @@ export function buildPlanFile(bomPlan: BomPlan, catalog: Catalog, date: string, 
     regions: () => toRegionRows(ordered, catalog),
     forecast: () => toForecastRows(forecast()).filter(isMilestone),
     limits: () => toPlanV2(ordered, catalog).limits.map(toLimitRow),
-    notices: () => listNotices(ordered),
+    notices: () => {
+      const message = describeServerWithoutLicense(forecast(), catalog);
+      const note: Notice = {level: "info", code: "nominal-license", message, field: "prices"};
+      return message ? [...listNotices(ordered), note] : listNotices(ordered);
+    },
     assumptions: () =>
       toAssumptionRows(forecast()).map(({id, label, assumed, lowTcoUsd, highTcoUsd}) => ({
         id,

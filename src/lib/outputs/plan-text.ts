@@ -6,6 +6,7 @@ import {getDiskSizeGiB} from "../analyses/bom/disk-targets.js";
 import {describeEndpointCost} from "../analyses/bom/endpoints.js";
 import {sumBomLines} from "../analyses/bom/groups.js";
 import {describeTiersOmittedByInstaller} from "../analyses/bom/installer-support.js";
+import {listMetricsPoolNotes} from "../analyses/bom/metrics-notes.js";
 import {describeEtcdDiskTargets, describePrerequisites} from "../analyses/bom/prerequisites.js";
 import {describeGuideGap} from "../analyses/compare/guide-gap.js";
 import {stateBiggestRisk} from "../analyses/decision/caveats.js";
@@ -20,6 +21,7 @@ import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {describeCapacity, describeSupportedFleet, formatForecastSummaryParagraph} from "../analyses/growth/headline.js";
 import {describeLateDelivery} from "../analyses/growth/late-delivery.js";
 import {describeNextOrder, describeOrders} from "../analyses/growth/next-order.js";
+import {describeServerWithoutLicense} from "../analyses/growth/nominal-license.js";
 import {buildOrderBom} from "../analyses/growth/order-bom.js";
 import {getBomRunway, getPoolCapacity, getRunway} from "../analyses/growth/runway.js";
 import {describeChangeSinceApproval} from "../analyses/growth/since-approval.js";
@@ -136,8 +138,10 @@ export function formatPlanReport(
   );
   const bom = buildOrderBom({bomPlan, money: forecast?.money});
   const reserve = forecast && formatHardwareToReserveNow(forecast);
+  const otherServer = forecast && describeServerWithoutLicense(forecast, catalog);
   const bomNotes = [
     reserve ? wrapText(reserve) : "",
+    otherServer ? wrapText(convertDollarAmountsInText(otherServer, bom.currency)) : "",
     ...(details ? listBomNotes(bomPlan, bom, catalog, forecast?.growth.today) : [])
   ];
 
@@ -406,7 +410,12 @@ function nodeUtilizationSection(bomPlan: BomPlan, catalog: Catalog): string {
     formatPoolCapacity(findPoolCapacity(row, capacity, plan, catalog))
   ]);
   const headings = ["NODE POOL", "NODES", "CPU (HIGH\nESTIMATE)", "MEMORY (HIGH\nESTIMATE)", "WORKLOAD\nCLUSTERS"];
-  return formatTitledSection("Node utilization with one node down (N+1)", formatTerminalTable(headings, rows));
+  const notes = listMetricsPoolNotes(plan, catalog);
+  return formatTitledSection(
+    "Node utilization with one node down (N+1)",
+    formatTerminalTable(headings, rows),
+    formatBulletList(notes)
+  );
 }
 
 function limitsSection({limits, scenario}: Plan): string {

@@ -8,7 +8,6 @@ import type {MessageParamValue} from "../../lib/common/text/message-template.js"
 import {getModelParameterRow, getRowById} from "../../lib/inputs/catalog/lookup.js";
 import type {Catalog, OperationsTables} from "../../lib/inputs/catalog/tables.js";
 import type {BomComponentRole} from "../../lib/inputs/catalog/vocabulary.js";
-import {findBundledCapiVersion} from "../../lib/inputs/scenario/platform.js";
 import {
   filterBomLinesByQuery,
   formatBomLineFilterQuery,
@@ -61,7 +60,6 @@ function buildNamedValues(
   const newest = catalog.clusterctl.at(-1);
   return {
     ifSeveral: management.clusters > 1,
-    ifBundled: findBundledCapiVersion(scenario) !== undefined,
     ifOwn: !scenario.managedControlPlane,
     ifManaged: scenario.managedControlPlane,
     get ifReceive() {

@@ -81,3 +81,6 @@ export const createSettingWithoutDefault = ({
   isDefault: false,
   ...rest
 });
+
+/** Returns the text of a file in the output directory, or undefined if the file does not exist. */
+export type OutputFileReader = (path: string) => string | undefined;

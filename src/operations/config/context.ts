@@ -87,6 +87,10 @@ export const findPlatformInstaller = (
   context: Pick<ConfigGenerationInputs, "plan" | "tables">
 ): PlatformSetup["installer"] => findPlatformSetupInstructions(context)?.installer;
 
+/** Returns whether the platform's installer brings its own Prometheus, operator and Alertmanager. */
+export const hasPlatformPrometheus = (context: Pick<ConfigGenerationInputs, "plan" | "tables">): boolean =>
+  findPlatformInstaller(context) !== undefined && !findPlatformSetupInstructions(context)?.lacksPrometheus;
+
 /** Returns whether the user must run the platform's installer, because the scripts cover it only on another provider. */
 export function needsManualInstall(context: Pick<ConfigGenerationInputs, "plan" | "tables">): boolean {
   const installer = findPlatformInstaller(context);

@@ -28,7 +28,7 @@ import {
 } from "./context.js";
 import {estimateControllerQps} from "./controllers/settings.js";
 import {createFlagSetting, findFlagDefault, formatFlagArgument, omitDefaultSettings} from "./flags.js";
-import {findMaxPods, findNodeMask} from "./pod-limit.js";
+import {findMaxPods, findNodeMask, findPodSubnet} from "./pod-limit.js";
 import {type CapiControllerDeployment, countControllerInstances, listCapiControllerDeployments} from "./providers.js";
 import {renderComponentFlagSettings, renderManifestFile, renderScriptFile, toYaml} from "./template-renderer.js";
 import {ETCD_ENDPOINTS_VARIABLE} from "./user-values/address-names.js";
@@ -147,6 +147,7 @@ export function generateKubeadmConfig(etcd: "stacked" | "external", context: Con
     api,
     endpoints,
     kubernetes: versions.kubernetes,
+    podSubnet: findPodSubnet(context),
     planned: hasStackedEtcd(context) === (etcd === "stacked")
   };
   const cluster = renderManifestFile(`kubeadm/${etcd}-etcd.yaml`, context, {params, values});

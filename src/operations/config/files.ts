@@ -48,9 +48,11 @@ import {generatePlatformPodMemoryLimitScript} from "./controllers/memory-limits.
 import {generateClusterctlMetadataOverride} from "./controllers/metadata-override.js";
 import {listControllersWithPlannedSettings} from "./controllers/settings.js";
 import {generateGitOpsSyncManifest, generateGitOpsTree} from "./gitops.js";
+import {generateMixinValues} from "./monitoring/mixin-rules.js";
 import {usesKeylessObjectStoreAuth} from "./monitoring/object-store.js";
 import {
   generateCommonManagementClusterManifests,
+  generateInstallerPrometheusFiles,
   generateMonitorAlertAndDashboardFiles,
   generateMonitoringKustomization,
   generatePrometheusStackFiles
@@ -63,6 +65,7 @@ import {generateArgoCdHelmValues} from "./platform/argo-cd.js";
 import {generatePlatformChartFiles} from "./platform/charts.js";
 import {generateFluxResourcePatches} from "./platform/flux.js";
 import {generateDataStoreValues} from "./platform/kamaji.js";
+import {generateNkpOverrideFiles} from "./platform/nkp-overrides.js";
 import {isAnyClusterCreatedByClusterApi} from "./providers.js";
 import {generateConfigReadme} from "./readme.js";
 import {collectDeploymentShellVariables, generateDeploymentScripts, type UserSuppliedShellVariable} from "./setup.js";
@@ -96,7 +99,11 @@ const generators: Readonly<Record<OptionalFileGroupName, FileGenerator>> = {
     renderManifestFile("backup/encryption.yaml", context)
   ]),
   priority: (context) => [generateApfManifest(context)],
-  thanos: (context) => [...generateThanosFiles(context), ...generateRemoteWriteFiles(context)],
+  thanos: (context) => [
+    ...generateThanosFiles(context),
+    ...generateRemoteWriteFiles(context),
+    ...generateMixinValues(context)
+  ],
   shards: (context) =>
     isSharded(context) ? generateShardOverlays(listControllersWithPlannedSettings(context), context) : [],
   kustomize: generateControllerInstallFiles,
@@ -143,7 +150,7 @@ const clusterFiles: FileGenerator = (context) => [
 
 /**
  * Generates the files that the plan requires, other than the README and setup scripts. For a platform with its own
- * installer, such as NKP, these are only the management cluster manifests, any added components and the backup files.
+ * installer, such as NKP, they omit Cluster API, the control plane and the cluster templates.
  */
 function generateRequiredFiles(context: ConfigAndAlertGenerationInputs): ConfigFile[] {
   const platformFiles = [
@@ -152,7 +159,16 @@ function generateRequiredFiles(context: ConfigAndAlertGenerationInputs): ConfigF
     ...generateDataStoreValues(context)
   ];
   if (findPlatformInstaller(context))
-    return [...generateCommonManagementClusterManifests(context), ...platformFiles, ...generateBackupFiles(context)];
+    return [
+      ...generateCommonManagementClusterManifests(context),
+      ...generateControllerPatchScriptIfNeeded(context),
+      ...generateNkpOverrideFiles(context),
+      ...platformFiles,
+      ...(usesThanos(context.plan)
+        ? [...generateInstallerPrometheusFiles(context), ...generators.thanos(context)]
+        : []),
+      ...generateBackupFiles(context)
+    ];
   const delivery = findPlatformSetupInstructions(context)?.delivery?.file;
   return [
     ...generateCommonManagementClusterManifests(context),

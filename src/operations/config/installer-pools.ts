@@ -3,10 +3,20 @@
 import {isOmittedByNkpInstaller} from "../../lib/analyses/bom/installer-support.js";
 import {getBundledScriptOrManifest} from "../../lib/inputs/catalog/flags.js";
 import {bomTiers, getBomTierContainingRole, includesBomTier} from "../../lib/inputs/tiers/registry.js";
+import {usesThanos} from "../../lib/model/fleet/size-fleet.js";
+import {targetConfigFilesAtManagementCluster} from "../selected-cluster.js";
 import {formatBashArray} from "./config-file.js";
-import {type ConfigGenerationInputs, findPlatformInstaller} from "./context.js";
-import {isWorkerPool, listNodePools, type NodePool} from "./node-pools.js";
-import {findMaxPods} from "./pod-limit.js";
+import {
+  type ConfigGenerationInputs,
+  findPlatformInstaller,
+  hasSeveralManagementClusters,
+  listManagementClusterLocations,
+  needsManualInstall,
+  toKubernetesSlug
+} from "./context.js";
+import {splitCommonAndThanosNodePools} from "./management-overlays.js";
+import {listNodePools, type NodePool} from "./node-pools.js";
+import {findLargerPodNetwork, findMaxPods} from "./pod-limit.js";
 
 /** Returns one pool per BOM line that the installer builds. `nkp create nodepool nutanix` has no flag for taints. */
 export function listInstallerNodePools(context: ConfigGenerationInputs): NodePool[] {
@@ -29,17 +39,51 @@ export function listTiersOmittedByInstaller({plan}: ConfigGenerationInputs): str
 export function formatInstallerNodePools(context: ConfigGenerationInputs): {sizeFlags: string; addedPools: string} {
   const pools = listInstallerNodePools(context);
   const controlPlane = pools.find(({role}) => role === "control-plane");
-  const workers = pools.filter(isWorkerPool);
+  const workers = splitCommonAndThanosNodePools(context).common;
+  const podNetwork = findLargerPodNetwork(context);
   const initial = workers.find(({role}) => role === "platform") ?? workers[0];
   const added = workers.filter((pool) => pool !== initial);
 
   return {
     sizeFlags: formatBashArray([
       ...(controlPlane ? [formatSizeFlags("--control-plane-", controlPlane)] : []),
-      ...(initial ? [formatSizeFlags("--worker-", initial)] : [])
+      ...(initial ? [formatSizeFlags("--worker-", initial)] : []),
+      ...(podNetwork ? [`--kubernetes-pod-network-cidr ${podNetwork}`] : [])
     ]),
-    addedPools: formatBashArray(added.map((pool) => `"${pool.role} ${formatSizeFlags("--", pool)}"`))
+    addedPools: formatBashArray(added.map(formatAddedPool))
   };
+}
+
+/** Returns the lines of up.sh that give a management cluster its own pools, if they differ from those in variables.sh. */
+export function formatInstallerSitePools(context: ConfigGenerationInputs): string[] {
+  if (!findPlatformInstaller(context) || needsManualInstall(context)) return [];
+
+  const shared = formatInstallerNodePools(context);
+  const indent = (text: string) => `  ${text.replaceAll("\n", "\n  ")}`;
+  return listManagementClusterLocations(context.plan).flatMap(({id}) => {
+    const own = formatInstallerNodePools({...context, plan: targetConfigFilesAtManagementCluster(context.plan, id)});
+    if (own.sizeFlags === shared.sizeFlags && own.addedPools === shared.addedPools) return [];
+
+    const arrays = indent(`management=${own.sizeFlags}\nnode_pools=${own.addedPools}`).split("\n");
+    return [`if [[ \${site##*/} == ${toKubernetesSlug(id)} ]]; then`, ...arrays, "fi"];
+  });
+}
+
+/** Returns whether the installer's up.sh must be told which management cluster it sets up. */
+export const installerNeedsName = (context: ConfigGenerationInputs): boolean =>
+  hasSeveralManagementClusters(context.plan) &&
+  (usesThanos(context.plan) || formatInstallerSitePools(context).length > 0);
+
+const formatAddedPool = (pool: NodePool): string => `"${pool.role} ${formatSizeFlags("--", pool)}"`;
+
+/** Returns the lines of up.sh that add the Thanos pools to the management clusters that host them. */
+export function formatInstallerThanosPools(context: ConfigGenerationInputs): string[] {
+  if (!findPlatformInstaller(context) || needsManualInstall(context)) return [];
+  return splitCommonAndThanosNodePools(context).hosts.flatMap(({siteId, pools}) => [
+    `if [[ \${site##*/} == ${toKubernetesSlug(siteId)} ]]; then`,
+    ...pools.map((pool) => `  node_pools+=(${formatAddedPool(pool)})`),
+    "fi"
+  ]);
 }
 
 function formatSizeFlags(prefix: string, {count, vcpu, memoryGiB, rootDisk}: NodePool): string {

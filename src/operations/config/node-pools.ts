@@ -76,6 +76,12 @@ export function listNodePools(context: ConfigGenerationInputs): NodePool[] {
   );
 }
 
+/** An installer that builds no etcd nodes runs etcd on the control plane, whose disks must then meet etcd's target. */
+function findStackedEtcdIops({role}: PlanBomLine, context: ConfigGenerationInputs): number | null | undefined {
+  if (role !== "control-plane" || !findPlatformInstaller(context)) return undefined;
+  return listLargestManagementClusterBomLines(context).find((line) => line.role === "etcd")?.iops;
+}
+
 /** Returns the pools of the fleet controller, which is a cluster of its own. */
 export function listFleetControllerPools(context: ConfigGenerationInputs): NodePool[] {
   const {bill} = context.plan;
@@ -131,7 +137,7 @@ function buildNodePool(line: PlanBomLine, isTainted: boolean, context: ConfigGen
     memoryGiB: Math.ceil((provisioned ?? line).memoryGiB.plan),
     instanceType: cost?.fits.find(({lineId}) => lineId === line.id)?.chosen.plan.instance,
     ...chooseDisks(line, reserveVolumesGiB(line, context), context),
-    requiredIops: line.iops ?? undefined,
+    requiredIops: (line.iops ?? findStackedEtcdIops(line, context)) || undefined,
     labels: {[key]: ""},
     taints: isTainted ? [{key, effect: "NoSchedule"}] : undefined
   };
@@ -171,7 +177,10 @@ function chooseDisks(
 
   const minGiB = Math.max(
     getSystemDiskSizeParameter(context.catalog).value,
-    (line.managementCluster && line.role !== "etcd" && findPlatformInstaller(context)?.rootDiskGiB) || 0,
+    ((line.managementCluster || isThanosPool(line)) &&
+      line.role !== "etcd" &&
+      findPlatformInstaller(context)?.rootDiskGiB) ||
+      0,
     resolveInfrastructureProviderTemplates(context)?.minDiskGB ?? 0
   );
   const isIncludedInInstance = disk?.usdPerMonth === 0;

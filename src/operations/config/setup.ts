@@ -7,6 +7,7 @@ import {computeClusterCreationTimeout} from "./clusters/creation.js";
 import {formatInstanceTypeSizeHint} from "./clusters/machine-sizes.js";
 import {
   buildOverlayToRemoveUnsetFields,
+  findHostSiteOverlay,
   findManagedControlPlaneOverlay,
   findNetworkRangeOverlay
 } from "./clusters/manifest-overlays.js";
@@ -27,6 +28,7 @@ import {
   findPlatformInstaller,
   findPlatformSetupInstructions,
   hasExternalEtcd,
+  hasPlatformPrometheus,
   hasSeveralManagementClusters,
   listManagementClusterLocations,
   listWorkloadClusterNamespaces,
@@ -34,6 +36,7 @@ import {
   needsManualInstall
 } from "./context.js";
 import {listControllerServiceAccounts} from "./control-plane.js";
+import {generateControllerPatchScriptIfNeeded} from "./controllers/install.js";
 import {
   findPrerequisiteOperatorManifestUrl,
   findProviderCredentialRequirements,
@@ -42,14 +45,26 @@ import {
 } from "./controllers/installed.js";
 import {generateClusterctlMetadataOverride} from "./controllers/metadata-override.js";
 import {listControllersWithPlannedSettings} from "./controllers/settings.js";
-import {formatInstallerNodePools, formatInstallerPodLimit} from "./installer-pools.js";
-import {formatBucketVariableSuffix, listMetricsBuckets} from "./monitoring/ingestion.js";
+import {
+  formatInstallerNodePools,
+  formatInstallerPodLimit,
+  formatInstallerSitePools,
+  formatInstallerThanosPools,
+  installerNeedsName
+} from "./installer-pools.js";
+import {
+  formatBucketVariableSuffix,
+  formatThanosManifestPath,
+  listHostedBuckets,
+  listMetricsBuckets
+} from "./monitoring/ingestion.js";
 import {HEADROOM_MANAGED_PROMETHEUS_LABEL} from "./monitoring/objects.js";
 import {findAuthorityFolder} from "./monitoring/thanos.js";
 import {formatZoneVariableName, hasWorkerNodes, listZoneNumbers} from "./node-pools.js";
 import type {OptionalFileGroupName} from "./optional-files.js";
 import {generateArgoCdHelmValues} from "./platform/argo-cd.js";
 import {listPlatformHelmCharts} from "./platform/charts.js";
+import {generateNkpOverrideFiles} from "./platform/nkp-overrides.js";
 import {findHostedControlPlaneProvider} from "./providers.js";
 import type {DeploymentConfigTables} from "./tables.js";
 import {
@@ -122,6 +137,19 @@ function upScript(context: ConfigAndAlertGenerationInputs): ConfigFile {
     hasPlatformCharts: charts.length > 0,
     podLimit: formatInstallerPodLimit(context),
     buildsNodes: !needsManualInstall(context),
+    needsName: installerNeedsName(context),
+    hasSite: usesThanos(plan) || installerNeedsName(context),
+    sitePools: formatInstallerSitePools(context),
+    needsHelm: charts.length > 0 || usesThanos(plan),
+    thanosPools: formatInstallerThanosPools(context),
+    // NKP's pools have no taints, so Thanos must take its nodes before other pods do.
+    thanosHosts: (usesThanos(plan) ? listHostedBuckets(context) : []).map(
+      (bucket) =>
+        `if [[ $site == ${bucket.sites[0]?.path} ]]; then ./apply-thanos.sh ${formatThanosManifestPath(bucket)}; fi`
+    ),
+    installsStack: usesThanos(plan) && !hasPlatformPrometheus(context),
+    tuneControllers: generateControllerPatchScriptIfNeeded(context).length > 0 && readPart("tune-nkp.sh"),
+    hasOverrides: generateNkpOverrideFiles(context).length > 0,
     checkNutanix: readPart("check-nkp.sh"),
     createCluster: readPart("create-nkp.sh"),
     addPools: readPart("add-pools-nkp.sh"),
@@ -175,6 +203,7 @@ function clusterScript(context: ConfigAndAlertGenerationInputs): ConfigFile {
   const {flavor, poolMachines} = findHostedControlPlaneProvider(context) ?? {};
   const optionalFields = buildOverlayToRemoveUnsetFields(context)?.folder;
   const flavorOverlay = findManagedControlPlaneOverlay(context)?.folder;
+  const siteOverlay = findHostSiteOverlay(context)?.folder;
   const capacityParams = {room: capacityCheck?.test, noRoom: capacityCheck?.otherwise};
   const hasOneNamespace = listWorkloadClusterNamespaces(context).length === 1;
 
@@ -184,7 +213,8 @@ function clusterScript(context: ConfigAndAlertGenerationInputs): ConfigFile {
     flavorOverlay,
     networkOverlay: network?.folder,
     flavorNetworkOverlay: flavor && network?.folder,
-    hasOverlay: optionalFields ?? flavorOverlay ?? network?.folder,
+    siteOverlay,
+    hasOverlay: optionalFields ?? flavorOverlay ?? siteOverlay ?? network?.folder,
     spreadOverZones: zones && renderPart("zones.sh", {zones, variables: zoneVariables.join(" ")}),
     requireNetworkRange:
       network && renderPart("network-range.sh", {hasSubnets: JSON.stringify(network.changes).includes("SUBNET_CIDR")}),

@@ -19,6 +19,7 @@ import {
   type KubernetesObjectTotalsByKind
 } from "./objects.js";
 import type {PrometheusResultsByQuery} from "./prometheus.js";
+import type {ObservedControllerDeployment} from "./snapshot.js";
 import type {HealthCheckDefinitions} from "./tables.js";
 
 /** The data tables, and the choice of management cluster, for comparing measurements with a plan. */
@@ -82,7 +83,8 @@ export function compareMeasurementsWithPlan(
   plan: Plan,
   answers: readonly PrometheusResultsByQuery[],
   context: MeasuredVsPlannedOptions,
-  list?: KubernetesObjectTotalsByKind
+  list?: KubernetesObjectTotalsByKind,
+  controllers?: readonly ObservedControllerDeployment[]
 ): MeasuredVsPlannedComparison {
   const {catalog, queries, managementCluster: requestedId} = context;
   const ids = plan.demand.managementClusters.map(({id}) => id);
@@ -104,7 +106,7 @@ export function compareMeasurementsWithPlan(
     values,
     demand: compareDemand(values, demand),
     reconcilers: compareReconcilers(values, demand),
-    limits: evaluateLimitsWithMeasuredUsage(plan, demand, values, catalog, context),
+    limits: evaluateLimitsWithMeasuredUsage(plan, demand, values, catalog, context, controllers),
     ...checkMeasuredThresholds(values, plan, catalog, context),
     kinds: (list?.kinds ?? []).map(({kind, count, bytes}) => {
       const estimate = stored.find(({type}) => type === kind);

@@ -1,6 +1,6 @@
 // Reduces query results to measured values, and checks them against the plan's limits, targets and alert thresholds.
 
-import {greatest, least, sum} from "d3-array";
+import {greatest, least, min, sum} from "d3-array";
 import {createExactLowLikelyHigh} from "../../lib/common/engine/estimates.js";
 import {evaluateAsNumbers, figure} from "../../lib/common/engine/value.js";
 import {formatPercent, formatQuantity, formatToAboutThreeDigits} from "../../lib/common/text/format.js";
@@ -25,6 +25,7 @@ import {checkObjectCount} from "../../lib/model/evaluation/object-limits.js";
 import {convertExistingNodeGroupToBomLine, listExistingNodeGroups} from "../../lib/model/nodes/existing-nodes.js";
 import type {Plan, TraceablePlan} from "../../lib/model/plan/plan.js";
 import type {PrometheusResult, PrometheusResultsByQuery, PrometheusSample} from "./prometheus.js";
+import type {ObservedControllerDeployment} from "./snapshot.js";
 import type {HealthCheckMessages} from "./tables.js";
 
 /**
@@ -36,20 +37,27 @@ const DIRECT_COUNT_LIMITS: readonly string[] = ["objects-per-type", "custom-reso
 /**
  * Returns how much of each capacity limit a running management cluster uses, based on measurements and its current node
  * sizes. Limits with no measurement are omitted. If a limit is only partly measured, such as API server memory without
- * etcd memory on the same node, the plan's estimate fills the gap.
+ * etcd memory on the same node, the plan's estimate fills the gap. The API rate is compared with the flags of the
+ * `running` controllers, even if it is only estimated.
  */
 export function evaluateLimitsWithMeasuredUsage(
   plan: Plan,
   demand: ManagementClusterDemand,
   values: readonly HealthCheckQueryReading[],
   catalog: Catalog,
-  texts: HealthCheckMessages
+  texts: HealthCheckMessages,
+  running: readonly ObservedControllerDeployment[] = []
 ): EvaluatedCapacityLimit[] {
   const {layout, shards} = plan.management;
   const existingNodes = listExistingNodeGroups(plan.scenario).map(convertExistingNodeGroupToBomLine);
   const rows = existingNodes.length ? existingNodes : listPlannedNodeGroups(plan, demand.id);
-  const measuredDemand = withMeasured(demand, values);
+  // NKP runs a controller for every provider, and all but the plan's are idle.
+  const relevant = running.filter(
+    ({provider}) => !provider.startsWith("infrastructure-") || provider === `infrastructure-${plan.scenario.provider}`
+  );
+  const measuredDemand = withMeasured(demand, values, relevant);
   const known = new Set(values.flatMap(({query, value}) => (value !== null && query.limit ? [query.limit] : [])));
+  if (running.length) known.add("client-qps");
 
   return evaluateAsNumbers(() => {
     const context = createSizingContext(pinCapacityLimitsToPlannedNodeSize(plan.scenario), catalog);
@@ -121,7 +129,8 @@ function evaluateQuotaUsage(
 
 function withMeasured(
   demand: ManagementClusterDemand,
-  values: readonly HealthCheckQueryReading[]
+  values: readonly HealthCheckQueryReading[],
+  running: readonly ObservedControllerDeployment[]
 ): ManagementClusterDemand {
   const figures = values.flatMap(({query: {figure}, value}) =>
     value === null || !figure || typeof demand[figure] === "number" ? [] : [[figure, createExactLowLikelyHigh(value)]]
@@ -136,7 +145,11 @@ function withMeasured(
     machines: machines ?? demand.machines,
     prismVms: createExactLowLikelyHigh(machines ?? demand.machines),
     ...(writes != null && {peakWritesPerSecond: createExactLowLikelyHigh(writes)}),
-    controllers: withMeasuredRates(demand, values.find(({query}) => query.id === "controller-calls")?.series ?? [])
+    controllers: withMeasuredRates(
+      demand,
+      values.find(({query}) => query.id === "controller-calls")?.series ?? [],
+      running
+    )
   };
 }
 
@@ -145,20 +158,39 @@ const MAX_BURST_RATIO = 1.25;
 
 /**
  * Returns the controllers' load estimates with measured API requests per second in place of the estimated rate.
- * `series` has the measured rates by namespace. Controllers without a measurement are omitted.
+ * `series` has the measured rates by namespace. A controller that is neither measured nor `running` is omitted.
  */
 function withMeasuredRates(
   {controllers}: ManagementClusterDemand,
-  series: readonly NamedValue[]
+  series: readonly NamedValue[],
+  running: readonly ObservedControllerDeployment[]
 ): ManagementClusterDemand["controllers"] {
   return controllers.flatMap((controller) => {
-    const rates = series.filter(({name}) => managerForNamespace(name) === controller.id);
+    const {id, defaultQps} = controller;
+    const rates = series.filter(({name}) => managerForNamespace(name) === id);
     const calls = sum(rates, ({value}) => value);
-    // The controller's actual flags are unknown, so its default QPS limit applies unless the rate shows that it was raised.
-    const isRaised = controller.defaultQps !== null && calls > MAX_BURST_RATIO * controller.defaultQps;
-    const tunedQps = isRaised ? controller.tunedQps : controller.defaultQps;
-    return rates.length ? [{...controller, callsPerSecond: createExactLowLikelyHigh(calls), tunedQps}] : [];
+    const measured = rates.length ? {...controller, callsPerSecond: createExactLowLikelyHigh(calls)} : controller;
+
+    const deployments = running.filter(({provider}) => managerForProvider(provider) === id);
+    if (deployments.length) {
+      const limits = deployments.map(({flags}) => Number(flags.get("--kube-api-qps")) || defaultQps);
+      return {...measured, tunedQps: min(limits, (limit) => limit) ?? null};
+    }
+
+    // Without its flags, the default QPS limit applies unless the rate shows that it was raised.
+    const isRaised = defaultQps !== null && calls > MAX_BURST_RATIO * defaultQps;
+    return rates.length ? {...measured, tunedQps: isRaised ? controller.tunedQps : defaultQps} : [];
   });
+}
+
+/** Returns the controller that has a Cluster API provider label, or `undefined` for an add-on or IPAM provider. */
+function managerForProvider(label: string): CapiControllerManagerId | undefined {
+  const known: Readonly<Record<string, CapiControllerManagerId>> = {
+    "cluster-api": "core",
+    "control-plane-kubeadm": "kcp",
+    "bootstrap-kubeadm": "cabpk"
+  };
+  return known[label] ?? (label.startsWith("infrastructure-") ? "infrastructure" : undefined);
 }
 
 /** Returns the controller that runs in a namespace, assuming the default namespaces of Cluster API. */

@@ -58,7 +58,7 @@ export function runHealthCheck(
     fio: fio && checkFioAgainstTargets(fio, bomPlan, context),
     measured:
       queryResults?.length || list
-        ? compareMeasurementsWithPlan(bomPlan.today, queryResults ?? [], context, list)
+        ? compareMeasurementsWithPlan(bomPlan.today, queryResults ?? [], context, list, snapshot?.controllers)
         : undefined,
     read: {...read, objects: list?.lists ?? 0, repeatedObjects: list?.repeated ?? 0}
   };

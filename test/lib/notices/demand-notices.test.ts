@@ -40,7 +40,7 @@ describe("plan() messages about capacity limits", () => {
       message: "Well within all limits. Closest limit: 6,000 VMs per Prism Central vs. an unofficial limit of 12,500."
     });
     expect(notices.filter(({code}) => code === "flags-needed").map(({message}) => message)).toEqual([
-      "Apply this plan's controller flags yourself, because the NKP installer does not set them. With the default flags, a limit is exceeded: the core CAPI controller takes 18 minutes to catch up after a restart; its sync period is 10 minutes. The planned flags raise the limit from 10 to 20."
+      "Apply this plan's controller flags. With the default flags, a limit is exceeded: the core CAPI controller takes 18 minutes to catch up after a restart; its sync period is 10 minutes. The planned flags raise the limit from 10 to 20."
     ]);
   });
 
@@ -72,7 +72,7 @@ describe("plan() messages about capacity limits", () => {
   });
 
   test("name the limit that required extra management clusters, not the most utilized limit", () => {
-    const planned = plan({growthPercent: 0, clusters: 15_000, machines: 300_000, capiVersion: "v1.4"}, catalog);
+    const planned = plan({growthPercent: 0, clusters: 15_000, machines: 375_000, capiVersion: "v1.4"}, catalog);
     const {limits, management} = planned;
     const notices = listNotices(planned);
     expect(limits[0]).toMatchObject({id: "client-wave", status: "over"});

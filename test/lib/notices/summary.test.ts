@@ -48,7 +48,7 @@ describe("limiting factor summary", () => {
 
   test("names the deciding capacity limit if there are fewer management clusters than regions", () => {
     // 28,000 Machines exceed one management cluster, and fit two.
-    const planned = plan({clusters: 1_400, regions: xl.regions ?? [], growthPercent: 0}, catalog);
+    const planned = plan({clusters: 1_000, machines: 28_000, regions: xl.regions ?? [], growthPercent: 0}, catalog);
     expect(planned.management.clusters).toBe(2);
     expect(describeClusterCountReason(withoutOrder(planned), catalog)).toContain("26,000 machines");
   });
@@ -63,15 +63,15 @@ describe("limiting factor summary", () => {
   });
 
   test("compares a larger count that the user chose with the minimum", () => {
-    // One management cluster would have 6,000 × 1.2 of the 26,000 Machines allowed.
+    // One management cluster would have 300 × 1.2 of the 1,200 clusters allowed.
     expect(describeClusterCountReason(planBom({clusters: 300, managementClusters: 2}, catalog), catalog)).toContain(
-      "Just 1 management cluster would run at 28%"
+      "Just 1 management cluster would run at 30% of the 1,200 clusters estimated for NKP"
     );
   });
 
   test("names the most utilized capacity limit if one management cluster is enough", () => {
     // The first order is for 1,200 × 1.2 of the 26,000 Machines allowed.
-    expect(describeClusterCountReason(planBom({clusters: 60}, catalog), catalog)).toMatch(
+    expect(describeClusterCountReason(planBom({clusters: 40, machines: 1_200}, catalog), catalog)).toMatch(
       /fits on one .* 5.5% of the 26,000 machines tested/
     );
   });

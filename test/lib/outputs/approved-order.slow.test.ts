@@ -82,6 +82,24 @@ describe.each<[string, ScenarioInput]>([
   });
 });
 
+test.each<ScenarioInput>([
+  {...servers, centraliseMetrics: true, licences: {managementVcpu: 10, fleetVcpu: 5}},
+  {...servers, prices: {"onprem/licence-usd-per-core": 190}},
+  {...fleet, centraliseMetrics: true, licences: {managementCore: 100}},
+  {...fleet, prices: {"onprem/usd-per-gib-month": 4}, licences: {managementCore: 100}},
+  {...fleet, vmSizes: ["4x16@120", "8x32@200", "16x64@390"]},
+  {...fleet, provider: "aws", commitment: "1yr"},
+  {...fleet, provider: "gcp", licences: {managementVcpu: 10}}
+])("the purchase list and the schedule have one approved monthly total for %j", (input) => {
+  const {order, schedule} = listFiles(approve(input));
+  const listed = total(
+    order.filter(({Item}) => Item === "Total approved"),
+    "Monthly (USD)"
+  );
+  expect(listed).toBeGreaterThan(0);
+  expect(total(schedule, "Approved monthly (USD)")).toBe(listed);
+});
+
 describe("approved servers", () => {
   const count = countQuoted(servers);
   const approved = approve(servers);
@@ -142,8 +160,14 @@ test.each(released)("approval %# from an earlier release stays in the files", (i
 
 test.each(released.slice(-8))("approval %# from 0.7.0 or 0.8.0 orders nothing more on its forecast", (input) => {
   // Those releases counted too little for Ceph and nothing for the observers, whose workers are rightly ordered now.
+  // So is a larger control plane for NKP's own objects and writes.
   const components = {...input.components, ...LIGHT_NKP.components};
-  expect(getOrder(forecast({...input, components}), 0).filter(({quantity}) => quantity > 0)).toEqual([]);
+  const overrides = {...input.overrides, "writes/nkp/writesPerSecond": 0, "writes/nkp/writesPerClusterHour": 0};
+  expect(
+    getOrder(forecast({...input, components, tenants: LIGHT_NKP.tenants, overrides}), 0).filter(
+      ({quantity}) => quantity > 0
+    )
+  ).toEqual([]);
 });
 
 describe.each([

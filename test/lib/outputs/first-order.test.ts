@@ -74,7 +74,7 @@ describe("later orders", () => {
       ({plan}) => plan.provisioned?.lines.find(({role}) => role === "platform")?.disk?.sizeGiB.plan
     );
     expect(new Set(disks).size).toBe(1);
-    expect(buildOrderTable(result).periods.at(-1)?.deadline).toBe("Release in Jul 2028");
+    expect(buildOrderTable(result).periods[2]?.deadline).toBe("Release in Jan 2028");
     expect(forecastAnnualCosts(result)?.years.map(({clusters}) => clusters)).toEqual([550, 300]);
   });
 

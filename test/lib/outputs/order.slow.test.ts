@@ -221,7 +221,9 @@ describe("BOM tiers and disk latency targets in the request for quote", () => {
 
   test("VMs of the same size are listed separately if their BOM tiers differ", () => {
     const specification = "4 vCPU, 16 GiB RAM, 100 GiB disk, on existing hosts";
-    const sameSize = parse(forecastOrder({...initialExampleScenario, managementClusters: 6}, 1)).filter(
+    // Without NKP's own objects to cache, the fleet controller has its minimum number of workers.
+    const input = {...initialExampleScenario, managementClusters: 6, tenants: {nkp: 0}};
+    const sameSize = parse(forecastOrder(input, 1)).filter(
       (row) => row.Location === "us-west" && row.Specification === specification
     );
 

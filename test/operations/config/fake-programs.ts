@@ -35,6 +35,9 @@ const programs = {
   *"create role"*|*"create configmap"*) ;;
   "get deployments --selector"*) show "labelled-\${4##*=}" ;;
   *"set resources deployment/"*) ;;
+  "-n kommander get appdeployments."*) show "overrides-\${4#*/}" ;;
+  "-n kommander patch appdeployments."*|*"patch persistentvolumeclaim/"*|*"delete prometheusrules "*) ;;
+  "-n kommander get persistentvolumeclaims"*) show claims ;;
   "get storageclasses"*) show default-class ;;
   "get namespace kube-system"*) echo "$cluster" ;;
   "get providers.clusterctl"*) show providers ;;
@@ -110,6 +113,8 @@ esac`,
 esac`,
   helm: `case $1 in
   status) [[ -e $state/release-$2 ]] ;;
+  template) [[ -e \${*: -1} ]] || refuse "no file \${*: -1}"
+    printf '%s\\n' metadata: '  namespace: default' spec: '  groups:' '  - name: apps' '    rules: []' ;;
   upgrade) image=\${4/kube-prometheus-stack/prometheus-operator}; image=\${image/argo-cd/argocd}
     if [[ ! -e $state/release-$3 ]] && grep -qs "/$image:" "$state/images"; then refuse "exists and cannot be imported"; fi
     touch "$state/release-$3"; echo "example.com/$image:1" >>"$state/images" ;;
@@ -119,7 +124,8 @@ esac`,
   nkp: `case "$*" in
   version) echo "nkp: v\${NKP_RELEASE:-2.19}.0" ;;
   "create cluster nutanix --help") [[ \${NKP_RELEASE:-2.19} < 2.19 ]] || echo "--nutanix-registry-password string" ;;
-  "create cluster nutanix "*--self-managed) echo "$5" >"$5.conf"; mkdir -p "$STATE/$5"; echo "kommander $5" >"$STATE/$5/clusters" ;;
+  "create cluster nutanix "*--self-managed) echo "$5" >"$5.conf"; mkdir -p "$STATE/$5"; echo "kommander $5" >"$STATE/$5/clusters"
+    touch "$STATE/$5/providers" ;;
   "create cluster nutanix "*) [[ $7 == kommander-default-workspace || -e $state/workspace-$7 ]] || refuse "no workspace $7"
     echo "$7 $5" >>"$state/clusters" ;;
   "create workspace "*) [[ ! -e $state/workspace-$5 ]] || refuse "$3 exists"; echo "namespace/$5" >"$state/workspace-$5" ;;

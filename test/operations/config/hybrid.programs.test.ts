@@ -125,14 +125,20 @@ describe("the folders of a hybrid fleet", () => {
     expect(generate("mc1", input).get("up.sh")).toContain("create cluster nutanix");
     expect(
       [...generate("mc2", input)].filter(
-        ([path, text]) => path.endsWith(".sh") && /nutanix/i.test(text.replace(/^#.*/gm, ""))
+        ([path, text]) => path.endsWith(".sh") && /nutanix|NUTANIX/.test(text.replace(/^#.*/gm, ""))
       )
     ).toEqual([]);
 
     const away = createFolder("mc2", input);
     const name = {MANAGEMENT_CLUSTER_NAME: "away"};
-    expect(away.run("./up.sh", name)).toMatchObject({status: 1, stderr: expect.stringContaining("away.conf")});
-    expect(away.run("echo away >away.conf && ./up.sh", name)).toMatchObject(success);
+    expect(away.run("./up.sh mc2", name)).toMatchObject({
+      status: 1,
+      stderr: expect.stringMatching(/secrets\/authority.crt.*away.conf/s)
+    });
+    const prepare = "mkdir secrets && echo ca | tee secrets/authority.{crt,key} && echo away >away.conf";
+    away.setClusterState("providers", "CoreProvider cluster-api", "away");
+    const {status, stderr} = away.run(`${prepare} && ./up.sh mc2`, name);
+    expect(status, stderr).toBe(0);
     expect(away.calls(/nkp create/)).toEqual([expect.stringContaining("away: nkp create workspace fleet-clusters-2")]);
   });
 
@@ -160,4 +166,16 @@ describe("the folders of a hybrid fleet", () => {
     await config("home:60,away:200 --management-cluster mc2");
     expect(read("variables.sh")).toMatch(/^provider=aws$/m);
   });
+});
+
+test.each(["\n", "\r\n"])("a Google key with the line break %j gives a valid Secret", (lineBreak) => {
+  const away = createFolder("mc2", createFleet("gcp", "vsphere"));
+  const key = {type: "service_account", private_key: "first\nsecond\n"};
+  const substitute = `envsubst() {
+    local text; text=$(cat)
+    printf '%s' "\${text/'\${OBJECT_STORE_SERVICE_ACCOUNT}'/"$OBJECT_STORE_SERVICE_ACCOUNT"}" >"$STATE/first/secret"
+  }; export -f envsubst`;
+  const env = {OBJECT_STORE_SERVICE_ACCOUNT: JSON.stringify(key, null, 2).replaceAll("\n", lineBreak)};
+  expect(away.run(`${substitute}; ./metrics.sh`, env).status).toBe(0);
+  expect(JSON.parse(readBucket(away.readClusterState("secret")).config.service_account)).toEqual(key);
 });

@@ -20,7 +20,9 @@ const parent = tempDirForFile();
 /** Runs up.sh twice, so that a pool that is created again fails the test. */
 function install(input: ScenarioInput): FleetFolder {
   const fleet = createFleetFolder(parent, input, [], pricedContextFor);
-  expect(fleet.run("./up.sh && ./up.sh")).toMatchObject({status: 0, stderr: ""});
+  const step = /^\.\/up\.sh(?: mc1)?/m.exec(readFileSync(join(fleet.folder, "README.md"), "utf8"))?.[0];
+  const {status, stderr} = fleet.run(`${step} && ${step}`);
+  expect(status, stderr).toBe(0);
   return fleet;
 }
 
@@ -36,10 +38,12 @@ describe.each(scaleTierPresets)("NKP node pools for the $label preset", ({input}
   test.each(["own", "shared"] as const)("add up to the BOM, except for dedicated etcd (etcdNodes: %s)", (etcdNodes) => {
     const {plan} = pricedContextFor({...input, etcdNodes});
     const lines = buildBom(plan, {currency: USD}).lines.filter(
-      ({managementCluster, tier}) => managementCluster && tier !== "etcd"
+      ({managementCluster, tier}) => (managementCluster && tier !== "etcd") || tier === "thanos"
     );
     const requested = readRequestedPools(install({...input, etcdNodes}));
-    const pools = Array.from({length: plan.management.clusters}, () => requested).flat();
+    // Only the first management cluster hosts Thanos, whose pools come last.
+    const common = requested.slice(0, requested.length - lines.filter(({tier}) => tier === "thanos").length);
+    const pools = [...requested, ...Array.from({length: plan.management.clusters - 1}, () => common).flat()];
 
     expect(pools).toHaveLength(lines.length);
     expect(sumBomLines(lines)).toMatchObject({
@@ -52,10 +56,11 @@ describe.each(scaleTierPresets)("NKP node pools for the $label preset", ({input}
   test("divide the BOM's storage between a root disk of at least NKP's default size and volumes", () => {
     const context = pricedContextFor(input);
     const {provisioned, selectedClusterId} = context.plan;
-    for (const {role, rootDisk, dataDisk} of listInstallerNodePools(context)) {
-      const line = provisioned?.lines.find(({lineId}) => lineId === `${selectedClusterId}-${role}`);
+    for (const {id, role, rootDisk, dataDisk} of listInstallerNodePools(context)) {
+      const line = provisioned?.lines.find(({lineId}) => [id, `${selectedClusterId}-${role}`].includes(lineId));
       expect(rootDisk.sizeGiB, role).toBeGreaterThanOrEqual(80);
-      expect(rootDisk.sizeGiB + (dataDisk?.sizeGiB ?? 0), role).toBe(line?.disk?.sizeGiB.plan);
+      // The BOM gives a Thanos querier only a boot disk.
+      expect(rootDisk.sizeGiB + (dataDisk?.sizeGiB ?? 0), role).toBe(Math.max(80, line?.disk?.sizeGiB.plan ?? 0));
     }
   });
 });
@@ -87,7 +92,7 @@ describe("up.sh for NKP", () => {
   test("comes with a warning that names the tiers it does not build", () => {
     const findWarning = (input: ScenarioInput) =>
       listConfigNotices(pricedContextFor(input)).find(({code}) => code === "installer-omits-tiers")?.message;
-    expect(findWarning(initialExampleScenario)).toMatch(/Dedicated etcd, Fleet controller, Thanos/);
+    expect(findWarning(initialExampleScenario)).toContain(": Dedicated etcd, Fleet controller.");
     expect(findWarning({clusters: 15, etcdNodes: "own", platform: "nkp-starter"})).toContain(": Dedicated etcd.");
     expect(findWarning({...initialExampleScenario, platform: "argo-cd"})).toBeUndefined();
     expect(findWarning({clusters: 15})).toBeUndefined();
@@ -159,6 +164,52 @@ describe("monitors on NKP", () => {
     const addLicense = 'sleep() { rm "$STATE/management_cluster_name/starter"; }; export -f sleep';
     expect(fleet.run(`${addLicense}; ./up.sh`)).toMatchObject({status: 0, stderr: ""});
     expect(fleet.calls(/-f management$/)).toHaveLength(1);
+  });
+});
+
+describe("nkp-overrides.sh", () => {
+  const create = () => createFleetFolder(parent, {clusters: 600, prometheusRetentionDays: 365}, [], pricedContextFor);
+  const patched = (fleet: FleetFolder) => fleet.calls(/ patch /).map((call) => /patch \S+\/(\S+)/.exec(call)?.[1]);
+
+  test("overrides each application, and expands only a smaller volume", () => {
+    const fleet = create();
+    fleet.setClusterState("claims", "small 100Gi\nlarge 9000Gi");
+    expect(fleet.run("./nkp-overrides.sh")).toMatchObject({status: 0, stderr: ""});
+    expect(patched(fleet)).toEqual(["gatekeeper", "kube-prometheus-stack", "small"]);
+  });
+
+  test("keeps the user's own overrides, and says what to add", () => {
+    const fleet = create();
+    fleet.setClusterState("overrides-gatekeeper", "mine");
+    expect(fleet.run("./nkp-overrides.sh")).toMatchObject({
+      status: 0,
+      stderr: expect.stringContaining("kommander/mine")
+    });
+    expect(patched(fleet)).toEqual(["kube-prometheus-stack"]);
+  });
+});
+
+describe("centralized metrics on NKP", () => {
+  const create = (input: ScenarioInput) => createFleetFolder(parent, input, [], pricedContextFor);
+
+  test("need the management cluster's name before anything is created", () => {
+    const fleet = create(initialExampleScenario);
+    expect(fleet.run("./up.sh")).toMatchObject({status: 1, stderr: expect.stringContaining("mc1 mc2 mc3")});
+    expect(fleet.calls(/--self-managed/)).toEqual([]);
+  });
+
+  test("start Thanos Receive and the alerts of every workspace, but no second compactor", () => {
+    const fleet = create(initialExampleScenario);
+    expect(fleet.run("./up.sh mc2").status).toBe(0);
+    expect(fleet.calls(/apply .*mc2\/thanos-receive.yaml/)).toHaveLength(1);
+    expect(fleet.calls(/helm template .*nameOverride=headroom-mixins/)).toHaveLength(1);
+    expect(fleet.calls(/thanos.yaml|nodepool nutanix thanos-| mc2 /)).toEqual([]);
+  });
+
+  test("bring their own operator on Starter", () => {
+    const fleet = create({clusters: 10, platform: "nkp-starter", centraliseMetrics: true});
+    expect(fleet.run("./up.sh").status).toBe(0);
+    expect(fleet.calls(/helm upgrade --install stack |apply .*(prometheus|thanos).yaml/)).toHaveLength(3);
   });
 });
 

@@ -88,3 +88,22 @@ describe("cluster snapshots", () => {
     expect(memory?.capacity).toBeCloseTo(0.6 * 16); // data/limits.csv allows 60% of the node's memory.
   });
 });
+
+describe("the API rate limit in a snapshot", () => {
+  const bomPlan = planBom({clusters: 720, machines: 18_000, sizedFor: "today", managementClusters: 1}, catalog);
+  function checkWith(flags: string) {
+    const others = lines.filter((line) => !line.startsWith("manager "));
+    const snapshot = parseClusterSnapshot(formatSnapshot([...others, `manager cluster-api v1.12.11 1 ${flags}`]));
+    const {measured} = runHealthCheck({snapshot}, bomPlan, {...verify(), catalog});
+    const {capacity, status} = measured?.limits.find(({id}) => id === "client-qps") ?? {};
+    return {capacity, status};
+  }
+
+  test.each([
+    ["--leader-elect", 20, "over"],
+    ["--kube-api-qps=30", 30, "over"],
+    ["--kube-api-qps=20 --kube-api-qps=200", 200, "ok"]
+  ])("is that of the running flags %s", (flags, capacity, status) => {
+    expect(checkWith(flags)).toEqual({capacity, status});
+  });
+});

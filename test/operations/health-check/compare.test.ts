@@ -35,7 +35,7 @@ describe("comparison of measurements with the plan", () => {
       "machine-deployments above",
       "control-plane-machines above",
       "etcd-size inside",
-      "etcd-writes above",
+      "etcd-writes below",
       "reconciles below",
       "controller-calls inside",
       "series above",

@@ -108,6 +108,7 @@ export const fleetActions: Readonly<Record<string, Action>> = {
         await meeting.page
           .getByLabel("Cluster profiles file")
           .setInputFiles({name: "clusters.csv", mimeType: "text/csv", buffer});
+        await meeting.findLabeled("Count row 2").click();
         await meeting.find("dialog.import-preview button.primary").click();
       })
   }

@@ -17,6 +17,7 @@ import {
 } from "../../model/cost/pricing.js";
 import {getPlanOrigin} from "../../model/plan/origin.js";
 import type {TraceablePlan} from "../../model/plan/plan.js";
+import {estimateEtcdOperations} from "../../model/tiers/etcd.js";
 
 const DISK_WRITES_FILE = "demand/disk-writes.csv";
 
@@ -38,27 +39,50 @@ export function listDiskLoads(line: TraceableBomLine, plan: TraceablePlan, prici
   const demand = [...managementClusters, canary].find((load) => load?.id === line.managementCluster);
   const pools = plan.bill.filter(({managementCluster}) => managementCluster === line.managementCluster);
 
-  const spread = (component: string, writeMBps: ModelValue | undefined) => {
+  const spread = (
+    component: string,
+    writeMBps: ModelValue | undefined,
+    blockKB = getBlockSizeKB(component, catalog)
+  ) => {
     if (writeMBps === undefined) return [];
     const writers =
       demand && component !== "etcd"
         ? countWritingNodes(line, pools, demand, context)
         : getNodeOrInstanceCount(line).plan;
-    return [estimateDiskLoad(line, component, writers, writeMBps, catalog)];
+    return [estimateDiskLoad(line, component, writers, {writeMBps, blockKB}, catalog)];
   };
   if (line.objectTB) return spread("object-storage", line.writeMBps);
   if (!line.hostsEtcd)
     return spread(getBomComponentRoleDefinition(line.role).runsEtcdPods ? "etcd" : line.role, line.writeMBps);
 
   // The line's own write rate includes etcd's minimum, which is well above etcd's load.
-  const etcdMBps = figure("etcd: peak write throughput", "MB/s")`
-    {peak writes/s}${demand?.peakWritesPerSecond.likely ?? estimateFleetClusterWrites(line, pools, context)}
-    × {kB per write}${getTrafficCostParameterRange("kb-per-write", pricing).likely}
-    × {write amplification}${getIoParameter(catalog, "etcd-write-amplification")} / 1000`;
-  if (!demand) return spread("etcd", etcdMBps);
+  const {writeMBps, blockKB} = estimateEtcdMemberWrites(
+    demand?.peakWritesPerSecond.likely ?? estimateFleetClusterWrites(line, pools, context),
+    getTrafficCostParameterRange("kb-per-write", pricing).likely,
+    catalog
+  );
+  const etcd = spread("etcd", writeMBps, blockKB);
+  if (!demand) return etcd;
 
   const estimateWrites = createDiskWriteEstimator(pools, demand, () => [], context);
-  return [...spread("etcd", etcdMBps), ...spread("prometheus", estimateWrites({...line, hostsEtcd: false}).writeMBps)];
+  return [...etcd, ...spread("prometheus", estimateWrites({...line, hostsEtcd: false}).writeMBps)];
+}
+
+/** The writes on one disk, and their average size. */
+interface DiskWrites {
+  readonly writeMBps: ModelValue;
+  readonly blockKB: ModelValue;
+}
+
+/** Estimates an etcd member's disk writes from its writes per second and their size. */
+export function estimateEtcdMemberWrites(perSecond: ModelValue, sizeKB: ModelValue, catalog: Catalog): DiskWrites {
+  const get = (id: string) => getIoParameter(catalog, id);
+  const {commits, iops} = estimateEtcdOperations(perSecond, catalog);
+  const writeMBps = figure("etcd: peak write throughput", "MB/s")`
+    ({peak writes/s}${perSecond} × {kB per write}${sizeKB} × {write amplification}${get("etcd-write-amplification")}
+    + {commits/s}${commits} × {kB per commit}${get("etcd-kb-per-commit")}) / 1000`;
+  const blockKB = figure("etcd: average disk write", "kB")`{MB/s}${writeMBps} × 1000 / {operations/s}${iops}`;
+  return {writeMBps, blockKB};
 }
 
 /** The expected peak of the busiest disk of a BOM line. */
@@ -105,10 +129,9 @@ function estimateDiskLoad(
   line: TraceableBomLine,
   component: string,
   writers: ModelValue,
-  perNode: ModelValue,
+  {writeMBps: perNode, blockKB}: DiskWrites,
   catalog: Catalog
 ): DiskLoad {
-  const blockKB = getBlockSizeKB(component, catalog);
   const readRatio = getIoParameter(catalog, `reads-${component}`, "reads-prometheus");
   const writeMBps = figure(`${line.id}: peak writes`, "MB/s")`
     {count}${writers} × {MB/s each}${perNode}`;

@@ -49,12 +49,19 @@ export function describeVmManagers({scenario, vmManagers = []}: Plan): string {
   const sizes = groups(vmManagers, describeVmManagerSize).map(([size, managers]) => {
     return `${count(managers)} × ${size}${scenario.regions.length > 1 ? `, with ${locateVmManagers(managers)}` : ""}`;
   });
-  return `${first.name} (${pricesVmManagers(scenario) ? "included in the cost" : "not in the cost"}): ${sizes.join("; ")}.`;
+  const cost = pricesVmManagers(scenario) ? `included in the cost${describeUnpriced(vmManagers)}` : "not in the cost";
+  return `${first.name} (${cost}): ${sizes.join("; ")}.`;
+}
+
+/** Names the regions whose instances a priced plan leaves out, as the end of a sentence. It is "" if there are none. */
+export function describeUnpriced(managers: VmManagers): string {
+  const regions = managers.flatMap(({isPriced, region}) => (isPriced ? [] : region));
+  return regions.length ? `, except on the workload hosts in ${formatList(regions)}` : "";
 }
 
 /** Lists the instances that are neither BOM lines nor the prerequisite of one management cluster. */
 export function listUnpricedRegionalVmManagers({scenario, vmManagers = []}: Plan): VmManagers {
-  return scenario.vmManagerScope === "region" && !pricesVmManagers(scenario) ? vmManagers : [];
+  return scenario.vmManagerScope === "region" ? vmManagers.filter(({isPriced}) => !isPriced) : [];
 }
 
 /** Names the unpriced regional instances on the first BOM line of their region, or else on that of its hub. */

@@ -11,16 +11,17 @@ import type {Plan} from "../../model/plan/plan.js";
 /** Returns a few sentences on the number at an explanation path, or "" if it needs none. Amounts are in USD. */
 export function describeEffect(path: string, plan: Plan, catalog: Catalog): string {
   if (/^network\..+\.rttMs$/.test(path)) return formatMessage(catalog, "round-trip-effect");
-  return /\b(?:upfront|atStart|hosts|server)\b/.test(path) ? describeNominalLicense(plan, catalog) : "";
+
+  const price = /\b(?:upfront|atStart|hosts|server)\b/.test(path) && formatNominalPrice(plan, catalog);
+  return price ? formatMessage(catalog, "nominal-license", {price}) : "";
 }
 
-/** Says that the plan's server was chosen at the nominal license price, or returns "" if it was not. */
-function describeNominalLicense({scenario, cost}: Plan, catalog: Catalog): string {
+/** Returns the annual price per core at which a plan's server was chosen, or `undefined` if no nominal price applied. */
+export function formatNominalPrice({scenario, cost}: Plan, catalog: Catalog): string | undefined {
   const {prices: book} = catalog;
-  if (!book || !cost?.hosts.length || scenario.approved) return "";
+  if (!book || !cost?.hosts.length || scenario.approved) return undefined;
 
   const pricing = {book, scenario, catalog};
-  if (!usesNominalLicense(pricing) || listChosenServerModels(pricing)?.length === 1) return "";
-  const price = formatUsd(getModelParameterRow(catalog, NOMINAL_LICENSE_RULE).value);
-  return formatMessage(catalog, "nominal-license", {price});
+  if (!usesNominalLicense(pricing) || listChosenServerModels(pricing)?.length === 1) return undefined;
+  return formatUsd(getModelParameterRow(catalog, NOMINAL_LICENSE_RULE).value);
 }

@@ -6,7 +6,6 @@ import type {MessageParams} from "../../common/text/message-template.js";
 import {toSentenceCase} from "../../common/text/sentence-case.js";
 import {formatMessage, formatVariant} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
-import {findBundledCapiVersion} from "../../inputs/scenario/platform.js";
 import {getCapacityLimitRow} from "../../model/base/context.js";
 import {formatForecastDate, isDueWithinOneMonth} from "../../model/base/forecast-dates.js";
 import {formatLimitUsage} from "../../model/base/limits.js";
@@ -415,8 +414,7 @@ function flagTasks(forecast: GrowthForecast): Task[] {
 
   const params = {use: formatLimitUsage(worst.withoutFlags), clusters: worst.clusters, isBuilt: forecast.stock.isBuilt};
   const path = `growth.${findLastCoveredMonth(forecast, worst.start).fleet.month}.limits.${worst.id}.withoutFlags.utilisation`;
-  const id = findBundledCapiVersion(growth.scenario) ? "installer-flags" : "flags";
-  return [{kind: "flags", id, why: "flags", deadline: withoutLeadTime(growth.start), params, path}];
+  return [{kind: "flags", id: "flags", why: "flags", deadline: withoutLeadTime(growth.start), params, path}];
 }
 
 /** Returns a step for each period that raises the targets of etcd disks on premises. Cloud volumes are in the orders. */

@@ -224,10 +224,11 @@ function buildRow(
   const isFragmented =
     wording === "hosts" && size !== undefined && bottleneck?.host && bottleneck.host.used <= bottleneck.host.capacity;
   const capacity = isFragmented ? Math.min(size, Math.max(used, getUsedAtCeiling())) : (size ?? getUsedAtCeiling());
-  // A resource can run out below its ceiling if the machines per cluster change, and hardware also after a scale-out.
+  // A resource can run out below its ceiling if the machines per cluster change, hardware also after a scale-out, and
+  // etcd's quota at its measured growth.
   const isExceededIn = ({fleet}: GrowthForecastMonth) =>
     fleet.clusters > maxClusters ||
-    ((kind === "hardware" || !keepsMachinesPerCluster(fleet, growth.scenario)) &&
+    ((kind === "hardware" || kind === "quota" || !keepsMachinesPerCluster(fleet, growth.scenario)) &&
       listThrough(fleet.month).some(({reason, month}) => reason === id && month === fleet.month));
 
   return {

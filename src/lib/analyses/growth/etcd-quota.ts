@@ -1,11 +1,34 @@
-// Checks a running cluster's etcd quota against the one that the plan recommends.
+// Checks a running cluster's etcd quota against the one that the plan recommends, and against its measured growth.
 
+import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
 import {formatPercent} from "../../common/text/format.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {EvaluatedCapacityLimit} from "../../model/base/limits.js";
 import type {Plan} from "../../model/plan/plan.js";
+import {findEtcdQuotaThreshold} from "../../model/plan/resource-uses.js";
+
+const MS_PER_YEAR = 365.25 * 86_400_000;
+const EPOCH_YEAR = 1970;
+/** Later years have no ISO date of the usual length. */
+const MAX_YEAR = 9_999;
+
+/** Converts an ISO time to a decimal year, to within an hour, because the settings of a running cluster are numbers. */
+export const toDecimalYear = (time: string): number => Number((EPOCH_YEAR + Date.parse(time) / MS_PER_YEAR).toFixed(4));
+
+/**
+ * Returns the first day of the month in which the etcd database reaches its quota's alert threshold at its measured
+ * growth. It is `undefined` without such growth, or if the plan recommends no larger quota.
+ */
+export function findMeasuredQuotaDate(plan: Plan): string | undefined {
+  const {etcdDbMB, etcdGrowthMB, snapshotYear} = plan.scenario.ownNodes;
+  const quota = etcdGrowthMB && findEtcdQuotaThreshold(plan);
+  if (!quota || !etcdDbMB || !snapshotYear) return undefined;
+
+  const year = snapshotYear + Math.max(0, quota.threshold - etcdDbMB) / etcdGrowthMB / MONTHS_PER_YEAR;
+  return year < MAX_YEAR ? `${new Date((year - EPOCH_YEAR) * MS_PER_YEAR).toISOString().slice(0, 7)}-01` : undefined;
+}
 
 /**
  * Returns etcd's usage against its current storage quota if the plan recommends a larger quota, or else `undefined`.

@@ -17,8 +17,13 @@ import {toPlanV2} from "../explain/plan-v2.js";
 import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
 import {forecastGrowth} from "./forecast.js";
 
-/** Headroom sets these to 0 itself when it opens an earlier plan, so they are not the user's mistake. */
-const LEGACY_SWITCHES = ["rule/place-by-load", "rule/ceph-copies", "rule/nkp-workspaces"];
+/** Headroom sets these values itself when it opens an earlier plan, so they are not the user's mistake. */
+const LEGACY_OVERRIDES: Readonly<Record<string, number>> = {
+  "rule/place-by-load": 0,
+  "rule/ceph-copies": 0,
+  "rule/nkp-workspaces": 0,
+  "rule/dense-node-pods": 110
+};
 
 /**
  * Returns the IDs of the overrides whose removal changes neither today's plan nor its forecast. Withdrawn IDs are
@@ -40,7 +45,7 @@ export function findIneffectiveOverrides(input: ScenarioInput, catalog: Catalog,
   const isPlanSameWithout = createRemovalCheck(summarizePlan);
   const isForecastSameWithout = createRemovalCheck(summarizeForecast);
   const entered = entries.filter(
-    ([id, value]) => id !== TRIM_METRICS_ID && id !== ALERT_METRICS_ID && (value !== 0 || !LEGACY_SWITCHES.includes(id))
+    ([id, value]) => id !== TRIM_METRICS_ID && id !== ALERT_METRICS_ID && LEGACY_OVERRIDES[id] !== value
   );
   const candidates = entered.map(([id]) => id).filter((id) => isPlanSameWithout(id));
 

@@ -26,6 +26,7 @@ import {isExhausted, listResourceUses, type ResourceKind, resourceKinds} from ".
 import {findInstalled, hasFlexiblePools, listChoices, listNodes, runsOnKnownHosts} from "../../model/plan/stock.js";
 import type {Plan} from "../../model/plan/values.js";
 import {formatUsageOrCapacityNumber, readResource} from "../../notices/resources.js";
+import {findMeasuredQuotaDate} from "./etcd-quota.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 import {coversGrowth} from "./orders/schedule.js";
@@ -47,6 +48,8 @@ export interface MaxSupportedFleet {
 export interface CapacityShortage extends MaxSupportedFleet {
   readonly month: number;
   readonly date: string;
+  /** It is present if the date follows from the resource's measured growth, and not from the fleet's size. */
+  readonly isMeasured?: true;
 }
 
 export interface Runway {
@@ -269,12 +272,8 @@ interface Found {
   readonly isReached: boolean;
 }
 
-function findShortages(
-  stage: Stage,
-  isFirst: boolean,
-  earlier: readonly Found[],
-  {months, catalog}: GrowthForecast
-): Found[] {
+function findShortages(stage: Stage, isFirst: boolean, earlier: readonly Found[], forecast: GrowthForecast): Found[] {
+  const {months, catalog} = forecast;
   const {start, end, addedKinds, getCapacity} = stage;
   const isExceededIn = (month: GrowthForecastMonth, kind: ResourceKind) =>
     listResourceUses(getCapacity(month).planAt(month.fleet.clusters, kind), kind).some(isExhausted);
@@ -283,7 +282,7 @@ function findShortages(
     return overall.bottleneck?.kind === kind ? overall : getCapacity(month).within([kind]);
   };
 
-  const found = resourceKinds.flatMap((kind): Found | [] => {
+  const byFleet = resourceKinds.flatMap((kind): Found | [] => {
     // An order prevents the shortages of its whole period. The first stage gives the runway, however long that is.
     const isAdded = addedKinds.includes(kind);
     const isHeadline = isFirst && getCapacity(months[0] as GrowthForecastMonth).within().bottleneck?.kind === kind;
@@ -315,8 +314,30 @@ function findShortages(
     };
   });
 
+  const found = earlier.some(isQuota) ? byFleet : applyMeasuredGrowth(byFleet, end, forecast);
   const [due] = sort(found.flatMap(({shortage, orderMonth}) => (orderMonth === undefined ? [] : shortage.month)));
   return found.map((entry) => ({...entry, isReached: entry.orderMonth === undefined || entry.shortage.month === due}));
+}
+
+const isQuota = ({shortage}: Found): boolean => shortage.kind === "quota";
+
+/** Moves up the etcd quota's shortage, or adds it to a stage that ends in the month `end`, if etcd outgrows the model. */
+function applyMeasuredGrowth(found: Found[], end: number, {current, months, catalog}: GrowthForecast): Found[] {
+  const date = findMeasuredQuotaDate(current);
+  const fleet = date && months.find((month) => month.fleet.date.slice(0, 7) >= date.slice(0, 7))?.fleet;
+  if (!fleet || fleet.month >= (found.find(isQuota)?.shortage.month ?? end)) return found;
+
+  const shortage: CapacityShortage = {
+    kind: "quota",
+    reason: "etcd-db",
+    lack: formatMessage(catalog, "room-lack/quota"),
+    detail: "",
+    clusters: fleet.clusters,
+    month: fleet.month,
+    date: fleet.date,
+    isMeasured: true
+  };
+  return [...found.filter((entry) => !isQuota(entry)), {shortage, orderMonth: undefined, isReached: true}];
 }
 
 /**

@@ -1,6 +1,6 @@
 // Simulates the P90 of the load on each node pool, and sizes the pools for it.
 
-import {least, range} from "d3-array";
+import {range, sort} from "d3-array";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {pickNonDefaultFields} from "../../inputs/scenario/scenario.js";
 import {type CpuAndMemory, type CpuOrMemoryKey, mapCpuAndMemory} from "../../model/base/resources.js";
@@ -62,15 +62,23 @@ export function sizeForP90(bomPlan: BomPlan, catalog: Catalog, simulation: PoolS
       if (p90 <= row.usage[resource].nodeSize) continue;
 
       const loads = simulation.getLoads(row, resource);
-      const atOrAboveP90 = range(loads.length).filter((draw) => (loads[draw] as number) >= p90);
-      const draw = least(atOrAboveP90, (other) => loads[other]) ?? 0;
-      enlarged = enlargePool(enlarged, bomPlan, catalog, simulation.draws, draw);
+      const atOrAboveP90 = sort(
+        range(loads.length).filter((draw) => (loads[draw] as number) >= p90),
+        (draw) => loads[draw]
+      );
+      enlarged = enlargePool(enlarged, bomPlan, catalog, simulation.draws, atOrAboveP90[0] ?? 0);
+      // A control plane's load includes per-node pods that its sizing rule omits, so it can grow only above the P90.
+      if (isUnchanged(enlarged, row))
+        enlarged = enlargePool(row, bomPlan, catalog, simulation.draws, atOrAboveP90[atOrAboveP90.length >> 1] ?? 0);
     }
 
     const {count, size} = enlarged.hardware;
-    return count === row.hardware.count && size === row.hardware.size ? [] : [[row, {count, size}]];
+    return isUnchanged(enlarged, row) ? [] : [[row, {count, size}]];
   });
 }
+
+const isUnchanged = ({hardware}: PoolRow, original: PoolRow): boolean =>
+  hardware.count === original.hardware.count && hardware.size === original.hardware.size;
 
 /** Returns a pool after it has grown to carry its load in one simulation. The lock keeps its pods where they are. */
 function enlargePool(

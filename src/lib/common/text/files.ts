@@ -6,6 +6,8 @@ export interface DecodedTableText {
   readonly notes: readonly string[];
   /** The legacy encoding in which the text was read. It is absent for Unicode. */
   readonly encoding?: string;
+  /** The numbers of a workbook's rows that are struck out. */
+  readonly struckRows?: readonly number[] | undefined;
   /** Every sheet with data, if the file is a workbook that has several. `text` is that of the likeliest. */
   readonly sheets?: readonly DecodedSheet[];
 }
@@ -16,6 +18,7 @@ export interface DecodedSheet {
   /** It is `undefined` if the sheet was not loaded, because its first rows have no header or it is too large. */
   readonly text: string | undefined;
   readonly notes: readonly string[];
+  readonly struckRows?: readonly number[] | undefined;
   readonly isHidden: boolean;
   /** The sheet is the `likeliest` one, or its columns were `joined` to that one, or it is `oversize`. */
   readonly status: "likeliest" | "joined" | "oversize" | "other";

@@ -1,8 +1,7 @@
 // Reads a table from a text file or an Excel workbook. This module is separate from files.ts so that pages that only
 // read text do not load the workbook reader.
 
-import {max} from "d3-array";
-import {decodeLegacyText, guessEncoding, legacyEncodings} from "./encodings.js";
+import {legacyEncodings} from "./encodings.js";
 import {type DecodedTableText, decodeTextFile, InvalidUtf8Error, isExcelWorkbook} from "./files.js";
 import type {TableParseOptions} from "./tables.js";
 
@@ -17,10 +16,8 @@ export async function decodeTableFile(bytes: Uint8Array, spec: TableParseOptions
   return sheetAsText(bytes, spec);
 }
 
-const SEARCHED_LINES = 20;
-
 /** Decodes a text table. Excel on Windows saves CSV in a legacy code page, so that is the fallback, with a note. */
-export function decodeTextTable(bytes: Uint8Array, spec: TableParseOptions): DecodedTableText {
+async function decodeTextTable(bytes: Uint8Array, spec: TableParseOptions): Promise<DecodedTableText> {
   try {
     return {text: decodeTextFile(bytes), notes: []};
   } catch (error) {
@@ -28,9 +25,8 @@ export function decodeTextTable(bytes: Uint8Array, spec: TableParseOptions): Dec
     if (!(error instanceof InvalidUtf8Error) || isBinary) throw error;
   }
 
-  const countKnown = (text: string) =>
-    max(text.split("\n", SEARCHED_LINES), (line) => spec.countKnownHeadings?.(line.split(/[,;\t]/))) ?? 0;
-  const encoding = spec.encoding ?? guessEncoding(bytes, countKnown);
+  const {decodeLegacyText, guessEncoding} = await import("./legacy-text.js");
+  const encoding = spec.encoding ?? guessEncoding(bytes);
   const name = legacyEncodings[encoding]?.name ?? encoding;
   const note = spec.encoding
     ? `used the ${name} encoding`

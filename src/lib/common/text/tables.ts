@@ -31,6 +31,8 @@ export interface TableParseOptions {
   readonly encoding?: string | undefined;
   /** Whether a workbook's numbers that are formatted as dollars get a dollar sign, as those in other currencies do. */
   readonly keepsDollarSigns?: boolean;
+  /** Whether the caller accounts for a workbook's struck-out rows, so that they need no note. */
+  readonly readsStruckRows?: boolean;
   /**
    * The maximum number of rows to read. Set it above the limit on data rows, to leave room for rows such as "Total".
    */

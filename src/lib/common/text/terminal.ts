@@ -125,7 +125,7 @@ interface TerminalColumn {
 
 /**
  * Returns column widths that fit the terminal. Each step narrows the widest columns first: it wraps long text, then
- * headings, then the remaining text, and splits words only as a last resort.
+ * headings, then the remaining text, then the units of numbers, and splits words only as a last resort.
  */
 function fitColumns(columns: readonly TerminalColumn[]): number[] {
   const longestLine = (texts: readonly string[]) => measureLongestSegment(texts, /\n/);
@@ -135,12 +135,13 @@ function fitColumns(columns: readonly TerminalColumn[]): number[] {
   const wrapHeading = (column: TerminalColumn) =>
     Math.max(narrowest(column), Math.min(READABLE_WIDTH, longestLine(column.cells)));
   const wrapLongText = (column: TerminalColumn) => Math.max(wrapHeading(column), longestLine([column.heading]));
+  const wrapUnits = ({heading, cells}: TerminalColumn) => longestWord([heading, ...cells]);
   const splitWords = () => 2;
 
   const widths = columns.map(({heading, cells}) => longestLine([heading, ...cells]));
   const available = terminalWidth - COLUMN_GAP.length * (columns.length - 1);
 
-  for (const getMinimumWidth of [wrapLongText, wrapHeading, narrowest, splitWords]) {
+  for (const getMinimumWidth of [wrapLongText, wrapHeading, narrowest, wrapUnits, splitWords]) {
     const minimums = columns.map(getMinimumWidth);
     while (sum(widths) > available) {
       const widest = maxIndex(widths, (width, index) => (width > (minimums[index] ?? 0) ? width : undefined));

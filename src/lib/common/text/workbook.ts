@@ -73,7 +73,7 @@ export async function convertWorkbookToCsv(bytes: Uint8Array, spec: TableParseOp
     );
   }
   const text = csvFormatRows(table.rows);
-  if (previews.length === 1) return {text, notes: table.notes};
+  if (previews.length === 1) return {text, notes: table.notes, struckRows: table.struckRows};
 
   // The importer decides which sheets belong to the list, so it gets each one that could.
   const mayBeList = (preview: Sheet) =>
@@ -92,6 +92,7 @@ export async function convertWorkbookToCsv(bytes: Uint8Array, spec: TableParseOp
       name: preview.sheet,
       text: converted && csvFormatRows(converted.rows),
       notes: converted?.notes ?? [],
+      struckRows: converted?.struckRows,
       isHidden: hiddenNames.has(preview.sheet),
       status: preview === main ? "likeliest" : joined.has(preview) ? "joined" : isOversize ? "oversize" : "other"
     });
@@ -101,7 +102,11 @@ export async function convertWorkbookToCsv(bytes: Uint8Array, spec: TableParseOp
 }
 
 /** Returns the cells of a sheet as text, with a note on each hidden or struck-out row. */
-function formatSheet(sheet: Sheet, spec: TableParseOptions, epoch: number): {rows: string[][]; notes: string[]} {
+function formatSheet(
+  sheet: Sheet,
+  spec: TableParseOptions,
+  epoch: number
+): {rows: string[][]; notes: string[]; struckRows: number[]} {
   const header = spec.findDateColumn && findHeader(sheet, spec);
   const dateColumn = spec.findDateColumn && (header ? spec.findDateColumn(header) : 0);
   const rows = sheet.data.map((cells) =>
@@ -109,11 +114,14 @@ function formatSheet(sheet: Sheet, spec: TableParseOptions, epoch: number): {row
       ROW_MARKERS.has(cell) ? "" : formatSheetCell(index === dateColumn ? convertSerialDate(cell, epoch) : cell)
     )
   );
-  const notes = rows.flatMap((cells, index) => {
+  const marked = rows.flatMap((cells, index) => {
     const kind = sheet.data[index]?.map((cell) => ROW_MARKERS.get(cell)).find(Boolean);
-    return kind && cells.some(Boolean) ? `included ${kind} row ${index + 1}` : [];
+    return kind && cells.some(Boolean) ? {kind, number: index + 1} : [];
   });
-  return {rows, notes: [...truncateErrorMessageList(notes)]};
+  const struckRows = marked.flatMap(({kind, number}) => (kind === "hidden" ? [] : number));
+  const noted = marked.filter(({kind}) => kind === "hidden" || !spec.readsStruckRows);
+  const notes = noted.map(({kind, number}) => `included ${kind} row ${number}`);
+  return {rows, notes: [...truncateErrorMessageList(notes)], struckRows};
 }
 
 const listNames = ({data}: Sheet) =>

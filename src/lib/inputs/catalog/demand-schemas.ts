@@ -72,6 +72,8 @@ export const prometheusSeriesPerObjectRowSchema = createRowSchemaWithCitation({
   per: enumCellSchema(scalingUnitIds),
   series: integerCellSchema,
   conditions: integerCellSchema,
+  /** The series that the generated configuration exports, as defined in flags/state-metrics.csv. */
+  exported: integerCellSchema,
   why: optionalTextCellSchema
 });
 

@@ -85,6 +85,14 @@ export const componentPodsSchema = createVersionedRowSchema({
   podsPerCluster: nonNegativeNumberCellSchema
 });
 
+/** A table row for the etcd writes of a platform's own controllers. */
+export const platformWritesSchema = createVersionedRowSchema({
+  id: enumCellSchema(platformIds),
+  label: textCellSchema,
+  writesPerSecond: nonNegativeNumberCellSchema,
+  writesPerClusterHour: nonNegativeNumberCellSchema
+});
+
 /** A table row for a pod that caches every Secret or every object in its cluster, with its memory per item in kB. */
 export const podMemoryPerCachedObjectRowSchema = createVersionedRowSchema({
   label: textCellSchema,

@@ -34,6 +34,7 @@ const columnDescriptions: Readonly<Record<string, {label: string; unit: string}>
   count: {label: "objects", unit: "objects"},
   bytes: {label: "size", unit: "bytes"},
   series: {label: "series", unit: "series"},
+  exported: {label: "exported series", unit: "series"},
   concurrentIops: {label: "concurrent IOPS", unit: "IOPS"},
   low: {label: "low estimate", unit: "own"},
   usd: {label: "", unit: "own"},

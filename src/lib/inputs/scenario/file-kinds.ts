@@ -1,7 +1,8 @@
 // Tells the formats of scenario files apart, and names the files that are mistaken for one.
 
 import {formatList} from "../../common/text/format.js";
-import {isObject, JSON_LABEL, quoteForMessage} from "../../common/text/parse.js";
+import {isObject, JSON_LABEL, quoteForMessage, tryParseJson} from "../../common/text/parse.js";
+import {migrateImportChoices} from "./import-choices.js";
 import {findSettingKey} from "./short-forms.js";
 
 /** The start of a file shows its kind. Looking up every key of a large file would take minutes. */
@@ -33,9 +34,33 @@ export function isYaml(text: string): boolean {
   );
 }
 
+/** Returns whether a text is a list of clusters, manifests or a command's output, and not a plan. */
+export function isFleetText(text: string): boolean {
+  if (isWebPage(text)) return false;
+  if (isManifest(text) || hasTable(text) || /^\s*(?:\[|- |---\s+- )/.test(text)) return true;
+
+  // An API's response can also have "clusters" or "name", but a scenario has no list of clusters.
+  const json = tryParseJson(text);
+  if (isObject(json)) {
+    const hasRecords = ([key, value]: [string, unknown]) =>
+      (Array.isArray(value) ? isObject(value[0]) : key === "clusters" && isObject(value)) &&
+      (key === "clusters" || !findSettingKey(key));
+    return json.schema === undefined && Object.entries(json).slice(0, SAMPLED_KEYS).some(hasRecords);
+  }
+  if (!isYaml(text)) return !/^\s*\{/m.test(text);
+
+  // YAML lists its clusters below one key, or has a key for each.
+  const sample = text.slice(0, SAMPLED_LENGTH).replace(/(?:^| +)#.*/gm, "");
+  const entries = [...sample.matchAll(/^["']?([\w.$-]+)["']?:[ \t]*(\S?)/gm)].slice(0, SAMPLED_KEYS);
+  return (
+    /^(?:clusters|items):[ \t\r]*\n\s*(?:- |["']?[\w.-]+["']?:)/m.test(sample) ||
+    (entries.length > 0 && entries.every(([, key = "", value]) => !findSettingKey(key) && (!value || value === "{")))
+  );
+}
+
 /** Throws if most of an object's fields are not settings, as in package.json. A typo gets a better error later. */
 export function rejectOtherFile(content: Readonly<Record<string, unknown>>): void {
-  const keys = Object.keys(content).slice(0, SAMPLED_KEYS);
+  const keys = migrateImportChoices(Object.entries(content).slice(0, SAMPLED_KEYS)).map(([key]) => key);
   const unknown = keys.filter((key) => !findSettingKey(key));
   if (unknown.length < 3 || unknown.length <= keys.length / 2) return;
 

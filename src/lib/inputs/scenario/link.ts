@@ -29,6 +29,7 @@ import {nameProfile} from "./fleet/profiles.js";
 import {getSettingEntryLabel, hasSettingEntryLabels} from "./forms/amount-labels.js";
 import {listGrowthEvents} from "./growth-events.js";
 import {findGrowthFieldKey} from "./growth-fields.js";
+import {migrateImportChoices} from "./import-choices.js";
 import {formatStoredAmount, getPriceIdUnit, showListedPrices} from "./input-units.js";
 import {
   applyLegacyDefaults,
@@ -207,7 +208,7 @@ function parseFields(query: string, catalog: Catalog): ParsedScenarioQuery {
     ([name]) => !isPageParameter(name) && name !== "v" && name !== "saved" && !isRetiredSetting(name)
   );
   const {input, problems} = parseQueryParameters(
-    withManagedService(parameters),
+    withManagedService(migrateImportChoices(parameters)),
     "a scenario",
     findSettingKey,
     parseParameter

@@ -66,6 +66,13 @@ export const lacksPool = (role: string, scenario: PlatformSettings): boolean =>
 export const cannotUsePool = (role: string, scenario: PlatformSettings): boolean =>
   lacksPool(role, scenario) && !resolvePlatformId(scenario).startsWith("nkp");
 
+/** The generated files configure the management nodes of these platforms. The others have installers of their own. */
+const configuredPlatformIds: readonly PlatformId[] = ["cluster-api", "flux", "argo-cd", "nkp-starter", "nkp"];
+
+/** Returns whether the generated files can set the kubelet's options on the workers of a management cluster. */
+export const canConfigureKubelet = (scenario: PlatformSettings & Pick<ScenarioInput, "managedControlPlane">): boolean =>
+  !scenario.managedControlPlane && configuredPlatformIds.includes(resolvePlatformId(scenario));
+
 /**
  * Returns whether the site offers a choice of sizing method. The guide describes only NKP, but a scenario that already
  * follows it keeps the choice, so that the user can switch back.

@@ -54,14 +54,7 @@ export const isSealedFor = (record: SavedResult, settings: unknown): boolean =>
 const pickSizedSettings = memoize((input: ScenarioInput, catalog: Catalog): ScenarioInput => {
   const complete = omitFieldsWithNoEffect(completeScenario(input, catalog));
   const {name: _name, currency: _currency, ownBook: _book, start: _start, ...settings} = complete;
-  const {
-    fleetColumns: _columns,
-    fleetCells: _cells,
-    fleetSheets: _sheets,
-    fleetEncoding: _encoding,
-    confirmed: _confirmed,
-    ...sized
-  } = settings;
+  const {fleetReading: _reading, confirmed: _confirmed, ...sized} = settings;
   return pickNonDefaultFields(sized, catalog);
 });
 

@@ -4,6 +4,7 @@ import {isObject} from "../../common/text/parse.js";
 import {suggestClosestName} from "../../common/text/suggest.js";
 import {type FieldKey, fieldKeys, findFieldKey, type ScenarioInput, scenarioFields, toFlagName} from "./fields.js";
 import {modernizeLegacyFlagName, modernizeLegacyFlagValue, toLegacyFlagValue} from "./flag-names.js";
+import {migrateImportChoices} from "./import-choices.js";
 import {findInfrastructureOptionByName} from "./runs-on.js";
 
 type Settings = Readonly<Record<string, unknown>>;
@@ -30,7 +31,7 @@ export const findSettingKey = (name: string): FieldKey | undefined => findFieldK
  * @throws Error if a setting is given under two names
  */
 export function expandShortForms(settings: Settings): Settings {
-  const entries = Object.entries(settings).map(([name, value]) => {
+  const entries = migrateImportChoices(Object.entries(settings)).map(([name, value]) => {
     const key = settingAliases.get(name) ?? name;
     if (key !== name && Object.hasOwn(settings, key))
       throw new Error(`${name} is the same setting as ${key}. Remove one`);

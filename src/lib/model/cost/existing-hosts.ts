@@ -16,13 +16,10 @@ import {
 } from "./server-models.js";
 import {computeHostCapacityAndWatts} from "./servers.js";
 
+export {hasExistingHostInventory} from "../../inputs/scenario/scenario.js";
+
 /** The SSD capacity that is priced for a host whose disks are not listed. It is that of the smallest complete server. */
 const UNLISTED_DISK_TB = 3.84;
-
-/** Returns whether the scenario uses existing hosts and gives their sizes or free capacity. */
-export function hasExistingHostInventory({priceBook, hosts, ownHosts, free}: Scenario): boolean {
-  return priceBook === "onprem" && hosts === "existing" && Object.keys({...ownHosts, ...free}).length > 0;
-}
 
 /** Returns the listed hosts of a region, with nothing added. */
 export function getListedHosts(region: string, pricing: PricingContext): ListedHosts {

@@ -1,7 +1,7 @@
 // Names, counts and prices licenses. Those of the management plane are part of a plan's cost. Those of the workload
 // clusters are a separate total, because the plan covers only the management plane.
 
-import {sum} from "d3-array";
+import {max, sum} from "d3-array";
 import {createExactLowPlanHigh, type LowPlanHigh} from "../../common/engine/estimates.js";
 import {
   createValueCitingScenarioField,
@@ -18,6 +18,7 @@ import type {Scenario, ScenarioInput} from "../../inputs/scenario/fields.js";
 import {countControlPlanes, countWorkers} from "../../inputs/scenario/fleet/profiles.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import {resolvePlatformId} from "../../inputs/scenario/platform.js";
+import {getLicensedPlatformName} from "../../inputs/scenario/platform-license.js";
 import {licenseUnits} from "../../inputs/scenario/price-fields.js";
 import {getRegionProvider} from "../../inputs/scenario/region-providers.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
@@ -191,9 +192,38 @@ function priceLicenses(
       priceId: "",
       unit: getLicenseUnitName(id)
     };
-    const quantity = countLicenseUnits(id, getHardware(), context);
+    const quantity = keepApprovedUnits(id, countLicenseUnits(id, getHardware(), context), context.scenario);
     return createCostLine(identity, createExactLowPlanHigh(price), quantity, userEnteredProvenance, context);
   });
+}
+
+export function nameLicense(id: LicenseUnit, scenario: Scenario): string {
+  const scope = workloadLicenseUnits.includes(id) ? "workload clusters" : "management plane";
+  return `${getLicensedPlatformName(scenario) ?? "Platform"} license, ${scope}`;
+}
+
+/** Counts the workload clusters' licenses that approvals recorded, which cover the growth that they were sized for. */
+export function countApprovedUnits(id: LicenseUnit, scenario: Scenario): number {
+  const {approved} = scenario;
+  if (!approved || !workloadLicenseUnits.includes(id)) return 0;
+
+  const name = nameLicense(id, scenario);
+  const recorded = [approved, ...(approved.earlier ?? [])].flatMap(({licenses = []}) => licenses);
+  return max(recorded, (item) => (item.name === name && item.unit === getLicenseUnitName(id) ? item.total : 0)) ?? 0;
+}
+
+/** Approved licenses are paid for, even before the fleet has grown into them. */
+function keepApprovedUnits(
+  id: LicenseUnit,
+  used: LowPlanHigh<ModelValue>,
+  scenario: Scenario
+): LowPlanHigh<ModelValue> {
+  const count = countApprovedUnits(id, scenario);
+  if (!count) return used;
+
+  const unit = getLicenseUnitName(id);
+  const approved = createValueCitingScenarioField("approved", "Approved licenses", unit, count);
+  return toLowPlanHigh(figure("Licenses", unit)`max({in use}${used}, {approved}${approved})`);
 }
 
 /** Names the hypervisor of a region's new servers. Returns "" if the provider does not determine it. */

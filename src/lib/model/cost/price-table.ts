@@ -111,16 +111,25 @@ export function describeSuspiciousPrice(
 /** Returns a warning if the price in the `server` setting is far from that of the price book's default server. */
 export function describeSuspiciousQuote(
   server: readonly string[],
+  book: PriceBook,
+  currency: Currency
+): string | undefined {
+  return describeSuspiciousServerPrice("Server quote", getServerSpec(server).usd, book, currency);
+}
+
+/** Does the same for any server price, which the warning calls `what`. */
+export function describeSuspiciousServerPrice(
+  what: string,
+  usd: number | undefined,
   {host}: PriceBook,
   {code, rate}: Currency
 ): string | undefined {
-  const {usd} = getServerSpec(server);
-  if (usd === 0) return "Server quote: at a price of 0, the TCO leaves out the servers";
+  if (usd === 0) return `${what}: at a price of 0, the TCO leaves out the servers`;
 
   const known = host.find(({id}) => id === "onprem/server-usd")?.likely ?? 0;
   const convert = (amount = 0) => Number((amount * rate).toFixed(2));
   return describeSuspiciousPrice(
-    {what: "Server quote", where: "", usd: convert(known), unit: code},
+    {what, where: "", usd: convert(known), unit: code},
     convert(usd),
     "a typical server's"
   );

@@ -13,6 +13,7 @@ import {
   providerControllerIds
 } from "../../inputs/catalog/vocabulary.js";
 import {capiVersions, type Scenario} from "../../inputs/scenario/fields.js";
+import {findBundledCapiVersion} from "../../inputs/scenario/platform.js";
 import {findLatestCompatibleProviderVersion} from "../../inputs/scenario/scenario.js";
 import {type ClusterContext, type ManagedMachineCountsByRole, takeShare} from "../base/context.js";
 import {getExternalShare} from "../base/mix.js";
@@ -66,7 +67,7 @@ function syncPeriod(manager: CapiControllerManagerId, context: ClusterContext): 
 }
 
 export const findFlagDefaultRow = cacheInPlanner(
-  ["provider", "capiVersion", "providerVersion"],
+  ["provider", "capiVersion", "providerVersion", "platform", "edition"],
   ({scenario, catalog}, manager: CapiControllerManagerId, setting: CapiControllerSettingId, reconciler: string) => {
     const component = getControllerManagerComponentId(manager, scenario);
     return (
@@ -86,14 +87,18 @@ export function getFlagDefault(
   return row && row.value !== null ? createValueCitingTableCell("capi/flag-defaults.csv", row, "value") : null;
 }
 
-export type CapiAndProviderVersions = Pick<Scenario, "capiVersion" | "provider" | "providerVersion">;
+export type CapiAndProviderVersions = Pick<Scenario, "capiVersion" | "provider" | "providerVersion"> &
+  Partial<Pick<Scenario, "platform" | "edition">>;
+
+/** NKP 2.19 runs this CAPX release with an older Cluster API than it was built with. Source: nkp-lab, controllers.txt. */
+const NKP_CAPX_VERSION = "v1.10";
 
 /** Returns the known version that a component is planned with. "newest" is the latest compatible provider release. */
-export function resolveComponentVersion(
-  component: CapiControllerId,
-  {capiVersion, provider, providerVersion}: CapiAndProviderVersions
-): string {
+export function resolveComponentVersion(component: CapiControllerId, scenario: CapiAndProviderVersions): string {
+  const {capiVersion, provider, providerVersion} = scenario;
   if (!isVersionedSeparatelyFromCapi(component)) return capVersion(capiVersion, capiVersions);
+  if (provider === "nutanix" && providerVersion === "newest" && findBundledCapiVersion(scenario) === capiVersion)
+    return NKP_CAPX_VERSION;
   return providerVersion === "newest"
     ? (findLatestCompatibleProviderVersion(provider, capiVersion) ?? "")
     : capVersion(providerVersion, getProviderMetadata(provider).versions);

@@ -57,6 +57,7 @@ const LATENCY_BUCKETS = "apiserver_request_sli_duration_seconds_bucket";
  */
 export const ALERT_SERIES: readonly SeriesSelector[] = [
   {name: WHOLE_ALERT_METRICS.join("|")},
+  {name: "kube_namespace_status_phase", labels: {phase: "Active"}},
   {name: "kube_pod_status_ready", labels: {condition: "true"}},
   {name: "kube_pod_status_reason", labels: {reason: "SchedulingGated"}},
   {name: "kube_deployment_status_condition", labels: {condition: "Progressing", status: "false"}},
@@ -96,6 +97,10 @@ export const ALERT_METRICS_ID = "rule/alert-metrics";
 /** Returns whether the agents' filter includes `ALERT_SERIES`. */
 export const addsAlertMetrics = ({metricsFilter, overrides}: FilterSettings): boolean =>
   metricsFilter === "filtered" && overrides[ALERT_METRICS_ID] !== 0;
+
+/** Returns whether the management clusters evaluate the mixins' alerts, which they do if the agents send their series. */
+export const evaluatesMixinAlerts = (settings: FilterSettings & Pick<Scenario, "centraliseMetrics">): boolean =>
+  settings.centraliseMetrics && (settings.metricsFilter === "all" || addsAlertMetrics(settings));
 
 /** Returns the query for a workload cluster's own Prometheus that counts the series that the cluster would send. */
 export function formatSeriesCountQuery(settings: FilterSettings): string {

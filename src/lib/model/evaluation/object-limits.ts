@@ -207,7 +207,7 @@ function checkObjectCountAgainstBenchmarkMax(
  * no conversion webhook. Cluster API's have one, and a custom operator's may.
  */
 function getRecommendedMaximum(id: string, kind: string, {limit, rule, catalog}: ClusterContext): ModelValue {
-  if (kind !== "flux" && !kind.endsWith(".toolkit.fluxcd.io")) return limit(id);
+  if (!isFlux(kind)) return limit(id);
   const {label, unit} = getCapacityLimitRow(id, catalog);
   return figure(
     `${label}, without a conversion webhook`,
@@ -218,6 +218,14 @@ function getRecommendedMaximum(id: string, kind: string, {limit, rule, catalog}:
   );
 }
 
+const isFlux = (kind: string): boolean => kind === "flux" || kind.endsWith(".toolkit.fluxcd.io");
+
+/** Kubernetes measured the higher limit, but does not recommend it. */
+const WITHOUT_WEBHOOK = {
+  by: "tested by Kubernetes without a conversion webhook",
+  sentence: "{demand} {of} objects vs. about {capacity} in the Kubernetes scale tests"
+};
+
 /** Compares the objects of an operator or a named resource with their tested maximum, or else the recommended one. */
 export function checkObjectCount(
   kind: string,
@@ -225,6 +233,8 @@ export function checkObjectCount(
   subject: string,
   context: ClusterContext
 ): CapacityLimitUsage {
+  if (kind.endsWith(".kommander.d2iq.io")) return compareWithNkpBenchmark(objects, subject, context);
+
   const id = "objects-per-type";
   return (
     checkObjectCountAgainstBenchmarkMax(kind, objects, subject, context) ??
@@ -234,14 +244,37 @@ export function checkObjectCount(
       getRecommendedMaximum(id, kind, context),
       "objects",
       context,
-      {of: subject}
+      {of: subject, ...(isFlux(kind) && {attribution: WITHOUT_WEBHOOK})}
     )
   );
 }
 
+/** Compares NKP's most numerous resource type with its tested maximum. Returns `undefined` without NKP's objects. */
+export function checkNkpObjects({demand, context}: CountLimitCheckInput): CapacityLimitUsage | undefined {
+  const nkp = listApiLoadPerNonCapiOperator(demand, context).find(({id}) => id === "nkp");
+  if (!nkp) return undefined;
+
+  const type = "HelmReleaseStatus";
+  const share = context.rule("nkp-largest-type-share");
+  return compareWithNkpBenchmark(
+    figure(`${type} objects`, "objects", percentOfTotalFormula, share, nkp.objects),
+    type,
+    context
+  );
+}
+
+function compareWithNkpBenchmark(objects: ModelValue, type: string, context: ClusterContext): CapacityLimitUsage {
+  const id = "nkp-objects";
+  const usable = context.limit(id);
+  return createCapacityLimitUsage(id, createExactLowLikelyHigh(objects), usable, "objects", context, {
+    of: type,
+    usable
+  });
+}
+
 /**
  * Returns the utilization of the per-type limit (object count or total size) for the custom resource type that is
- * closest to it.
+ * closest to it. NKP's types have a limit of their own.
  */
 export function checkPerCrdLimits(checkInput: CountLimitCheckInput): CapacityLimitUsage | undefined {
   const byCount = "objects-per-type";
@@ -249,7 +282,9 @@ export function checkPerCrdLimits(checkInput: CountLimitCheckInput): CapacityLim
   const {demand, context} = checkInput;
   const clusterApiUsage = checkClosestType(checkInput, byCount, byBytes);
 
-  const operatorTypes = listApiLoadPerNonCapiOperator(demand, context).flatMap((load) => splitByType(load, context));
+  const operatorTypes = listApiLoadPerNonCapiOperator(demand, context)
+    .filter(({id}) => id !== "nkp")
+    .flatMap((load) => splitByType(load, context));
   const others = operatorTypes.flatMap(({id, label: subject, objects, megabytes}) => {
     const count = checkObjectCount(id, objects, subject, context);
     // A benchmark of an object count also covers the size of those objects.

@@ -29,6 +29,7 @@ import {computeRequiredDisk} from "../nodes/required-size.js";
 import type {NamedSubfleet} from "./cluster-count.js";
 import {restoreFormulas} from "./draft-formulas.js";
 import {avoidCostlySplit, carryOverPools} from "./enlarge-pools.js";
+import {withHorizonSizes} from "./horizon-sizes.js";
 import {enlargeOwnedPools} from "./owned-pools.js";
 import {
   adoptChoice,
@@ -64,12 +65,22 @@ export function carryOverClusters(subfleet: NamedSubfleet, constraints: SizingRu
       lazy(() => (pools ? carryOverCluster(pools, automatic, demand, constraints) : buildAdded(automatic(), demand)))
   );
 
+  const laterCounterparts = matchClusters(
+    subfleet.parts,
+    constraints.atHorizon?.find(({name}) => name === subfleet.name)
+  );
+  const resize = memoize((rows: SizedManagementCluster["rows"], later: readonly NodePool[], demand: ClusterDemand) =>
+    lazy(() => withHorizonSizes(rows(), later, demand))
+  );
+
   const sized = subfleet.sized.map((cluster, index) => {
     const pools = counterparts[index]?.pools;
     const automatic = enlargesChosenPools ? cluster.enlargedRows : cluster.rows;
     if (!pools && !template && automatic === cluster.rows) return cluster;
 
-    const rows = carry(pools, cluster.clusterDemand, automatic);
+    const carried = carry(pools, cluster.clusterDemand, automatic);
+    const later = laterCounterparts[index]?.pools;
+    const rows = later ? resize(carried, later, cluster.clusterDemand) : carried;
     if (!tracedDraft) return {...cluster, rows};
 
     const draft = tracedDraft.filter(({managementCluster}) => managementCluster === counterparts[index]?.id);

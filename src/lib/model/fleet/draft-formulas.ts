@@ -34,10 +34,11 @@ export function restoreFormulas<Pool extends NodePool>(
   };
 }
 
-/** Explains a size that differs from the automatic pool's, because the pool keeps the node size of today's design. */
+/** Explains a size that differs from the automatic pool's, because the pool has the node size of today or of the horizon. */
 function explainDifference(pool: NodePool, key: NodeGroupSizeField, size: number, automatic: ModelValue): ModelValue {
   const {name, unit} = nodeGroupSizeFieldLabels[key];
-  const format = (fresh: string) => `what carries the same load as ${fresh}, on the node size that today's fleet gets`;
+  const format = (fresh: string) =>
+    `what carries the same load as ${fresh}, on the node size that the pool keeps as the fleet grows`;
   return figure(
     `${pool.component}: ${name}`,
     unit,

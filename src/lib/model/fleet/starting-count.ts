@@ -9,6 +9,7 @@ import type {NodeShape} from "../../inputs/scenario/vm-sizes.js";
 import type {SizingRules} from "../design/design.js";
 import {resolveFailoverReserve} from "../placement/failover-policy.js";
 import type {NamedSubfleet} from "./cluster-count.js";
+import {countEarlyClusters, findEarlyFleet} from "./early-clusters.js";
 import {findCountedFleet, findLargestFleet, opensRegionsEarly} from "./lookahead.js";
 import {isFleetSmallerOrEqual} from "./projection.js";
 import {listPooledManagers} from "./regional-peaks.js";
@@ -16,7 +17,8 @@ import {resolveFromCounts} from "./size-design.js";
 
 /**
  * Counts the management clusters that each subfleet needs at the peak of the first purchase period. A region that gets
- * its first one later gets it now, because its workload clusters would otherwise have to move.
+ * its first one later gets it now, because its workload clusters would otherwise have to move. So does a fleet whose
+ * management clusters would otherwise need larger nodes in the meantime.
  */
 export const countStartingClusters = memoize(
   (
@@ -26,10 +28,11 @@ export const countStartingClusters = memoize(
   ): Pick<SizingRules, "minCounts" | "countRule"> => {
     const first = findCountedFleet(scenario, catalog);
     const getLast = () => (opensRegionsEarly(scenario) ? findLargestFleet("horizon", scenario, catalog) : scenario);
-    if (first === scenario && getLast() === scenario) return {minCounts: undefined};
+    const later = findEarlyFleet(scenario, catalog);
+    if (first === scenario && getLast() === scenario && !later) return {minCounts: undefined};
 
     return evaluateAsNumbers(() => {
-      const solve = (fleet: Scenario) => resolveFromCounts(fleet, catalog, {}, serverSize).managed.subfleets;
+      const solve = memoize((fleet: Scenario) => resolveFromCounts(fleet, catalog, {}, serverSize).managed.subfleets);
       if (scenario.regions.length > 1 && scenario.profileGrowth.length) {
         // Regions that peak at different times can still share one management cluster.
         const within = opensRegionsEarly(scenario) ? "horizon" : "first-period";
@@ -47,13 +50,16 @@ export const countStartingClusters = memoize(
         const opened = countRegions(subfleet);
         const added = opened < management.regions.length ? Math.max(0, countRegions(findLast()) - opened) : 0;
         const atHorizon = startsAtHorizon(scenario) ? (findLast()?.parts.length ?? 0) : 0;
-        return {name, forRegions: parts.length + added, added, atHorizon};
+        const solveAlone = (fleet: Scenario) => solve(fleet).find((other) => other.name === name);
+        const forNodes = later && !atHorizon ? countEarlyClusters(scenario, first, later, solveAlone) : 0;
+        return {name, forRegions: parts.length + added, added, atHorizon, forNodes};
       });
 
       const minCounts = Object.fromEntries(
-        counts.map((each) => [each.name, Math.max(each.forRegions, each.atHorizon)])
+        counts.map((each) => [each.name, Math.max(each.forRegions, each.atHorizon, each.forNodes)])
       );
       if (counts.some(({forRegions, atHorizon}) => atHorizon > forRegions)) return {minCounts, countRule: "failover"};
+      if (counts.some(({forRegions, forNodes}) => forNodes > forRegions)) return {minCounts, countRule: "nodes"};
       return {minCounts, countRule: counts.some(({added}) => added > 0) ? "regions" : "first-period"};
     });
   }

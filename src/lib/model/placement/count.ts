@@ -139,6 +139,7 @@ function applyGrowthPolicy(minimum: ModelValue, layout: ManagementClusterLayoutI
 const countRuleLabels = {
   "first-period": ["lookahead", "Management clusters that the first purchase period needs"],
   regions: ["lookahead", "Management clusters for the first period, plus one per region that needs its first later"],
+  nodes: ["lookahead", "Management clusters that are built early, so that none needs larger nodes in the meantime"],
   failover: ["survive", "Management clusters at the planning horizon, for region failover on new servers"]
 } as const;
 

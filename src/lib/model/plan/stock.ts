@@ -85,16 +85,19 @@ export function listNodes(design: Design, isListed: (pool: NodePool) => boolean 
     .sort();
 }
 
-/** Lists the distinct sizes of a design's pools, in the dimensions that the user chose. */
+/**
+ * Lists the distinct sizes of a design's pools, in the dimensions that the user chose. Each comes with its choice, so that
+ * a pool that has grown does not pass for another region's.
+ */
 export function listChoices(design: Design): string[] {
   const sizes = listPools(design).flatMap((pool) => {
     if (!pool.choice || isOwnedPool(pool)) return [];
     const {count, size, diskGB} = pool.choice;
     return [
       pool.role,
-      count && getNodeOrInstanceCount(pool).plan,
-      size && [pool.vcpu.plan, pool.memoryGiB.plan],
-      diskGB && pool.storageGB.plan
+      count && [count, getNodeOrInstanceCount(pool).plan],
+      size && [size.vcpu, size.memoryGiB, pool.vcpu.plan, pool.memoryGiB.plan],
+      diskGB && [diskGB, pool.storageGB.plan]
     ].join();
   });
   return [...new Set(sizes)];

@@ -11,8 +11,10 @@ import {
   type Operand
 } from "../../common/engine/value.js";
 import {upperFirst} from "../../common/text/format.js";
+import {getModelParameterValue} from "../../inputs/catalog/lookup.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ClusterContext} from "../base/context.js";
+import {getIoParameter} from "../base/io-parameters.js";
 import {
   type CpuAndMemory,
   type CpuOrMemoryKey,
@@ -143,20 +145,36 @@ export function createEtcdExampleMachineFormula(id: string): Formula {
 }
 
 /**
+ * Estimates an etcd member's database commits and disk operations per second. At low rates, nearly every write also
+ * causes a commit.
+ */
+export function estimateEtcdOperations(
+  writesPerSecond: ModelValue,
+  catalog: Catalog
+): Record<"commits" | "iops", ModelValue> {
+  const commits = figure("etcd: database commits", "commits/s")`
+    min({peak writes/s}${writesPerSecond}, {most commits/s}${getIoParameter(catalog, "etcd-commits")})`;
+  const iops = figure("etcd: peak disk operations", "IOPS")`
+    {peak writes/s}${writesPerSecond} × {operations per write}${getModelParameterValue(catalog, "etcd-ios-per-write")}
+    + {commits/s}${commits} × {operations per commit}${getIoParameter(catalog, "etcd-operations-per-commit")}`;
+  return {commits, iops};
+}
+
+/**
  * Returns the performance targets with the etcd IOPS target raised, if necessary, to cover etcd's estimated peak
- * writes.
+ * writes with headroom.
  */
 export function raiseIopsTargetToDemand(
   targets: readonly TraceablePerformanceTarget[],
   demand: TraceableManagementClusterDemand,
-  {rule}: ClusterContext
+  {catalog, input}: ClusterContext
 ): TraceablePerformanceTarget[] {
   return targets.map((target) => {
     if (target.metric !== "iops" || typeof target.value === "string") return target;
     const value = figure("etcd disk IOPS", "IOPS")`
       max({highest published requirement}${target.value},
-      ceil({disk writes per etcd write}${rule("etcd-ios-per-write")}
-      × {peak writes/s}${demand.peakWritesPerSecond.likely}))`;
+      ceil({peak operations}${estimateEtcdOperations(demand.peakWritesPerSecond.likely, catalog).iops}
+      / (1 − {headroom}${input("headroomPercent")}%)))`;
     const reason =
       "The highest figure that an upstream project publishes for this fleet size. The plan raises it if etcd would need more during a fleet upgrade";
     return {...target, value, reason};

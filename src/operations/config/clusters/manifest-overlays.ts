@@ -3,6 +3,7 @@
 import {getProviderMetadata} from "../../../lib/inputs/catalog/vocabulary.js";
 import type {ConfigFile} from "../config-file.js";
 import {type ConfigGenerationInputs, findPlatformInstaller, formatEnvsubstPlaceholder} from "../context.js";
+import {CENTRAL_METRICS_OPT_IN_LABELS} from "../monitoring/remote-write.js";
 import {findHostedControlPlaneProvider, needsClusterTemplates} from "../providers.js";
 import {createKustomizationFile, renderObjectsIfTemplateExists} from "../template-renderer.js";
 import {buildMachineTemplatePatch, type ClusterTemplatePatch, toKustomizePatch} from "./patches.js";
@@ -38,11 +39,33 @@ export function buildOverlayToRemoveUnsetFields(context: ConfigGenerationInputs)
  */
 export function findManagedControlPlaneOverlay(context: ConfigGenerationInputs): ManifestOverlay | undefined {
   const provider = findHostedControlPlaneProvider(context);
-  if (!provider?.changes.length) return undefined;
+  if (!provider) return undefined;
+
+  const sendsMetrics = provider.flavor && context.plan.scenario.centraliseMetrics;
+  const labels = {kind: "Cluster", fields: {metadata: {labels: CENTRAL_METRICS_OPT_IN_LABELS}}};
+  const changes = [...provider.changes, ...(sendsMetrics ? [labels] : [])];
+  if (!changes.length) return undefined;
   return {
     folder: `clusters/${provider.flavor}`,
     about: `Patches the provider's template for ${provider.name} clusters.`,
-    changes: provider.changes
+    changes
+  };
+}
+
+/**
+ * Returns the Kustomize overlay that keeps a bare-metal cluster on the hosts of its own edge site, or `undefined` if the
+ * fleet has no such sites.
+ */
+export function findHostSiteOverlay(context: ConfigGenerationInputs): ManifestOverlay | undefined {
+  const {provider, connection} = context.plan.scenario;
+  const infrastructure = resolveInfrastructureProviderTemplates(context);
+  if (provider !== "metal3" || connection !== "unsteady" || !infrastructure) return undefined;
+
+  const hostSelector = {matchLabels: {site: formatEnvsubstPlaceholder("HOST_SITE")}};
+  return {
+    folder: "clusters/host-site",
+    about: "Restricts the cluster's machines to the BareMetalHosts whose site label is HOST_SITE.",
+    changes: [buildMachineTemplatePatch(infrastructure.row.machineKind, {hostSelector})]
   };
 }
 
@@ -71,6 +94,7 @@ export function generateManifestOverlays(context: ConfigGenerationInputs): Confi
   return [
     buildOverlayToRemoveUnsetFields(context),
     findManagedControlPlaneOverlay(context),
+    findHostSiteOverlay(context),
     findNetworkRangeOverlay(context)
   ]
     .filter((overlay) => overlay !== undefined)

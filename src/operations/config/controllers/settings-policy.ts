@@ -1,8 +1,8 @@
-// Generates the admission policies that reapply the controller settings when clusterctl upgrades a provider.
+// Generates the admission policies that reapply the controller settings when clusterctl or NKP resets them.
 
-import {isVersionAtLeast} from "../../../lib/inputs/catalog/versions.js";
+import {isVersionAtLeast, toMinorVersion} from "../../../lib/inputs/catalog/versions.js";
 import type {ConfigFile} from "../config-file.js";
-import type {ConfigGenerationInputs} from "../context.js";
+import {type ConfigGenerationInputs, findPlatformInstaller} from "../context.js";
 import {formatFlagArgument, omitDefaultSettings} from "../flags.js";
 import {renderManifestFile} from "../template-renderer.js";
 import {
@@ -41,6 +41,7 @@ export function generateControllerAdmissionPolicies(context: ConfigGenerationInp
       const {podAntiAffinity, nodeAffinity} = buildControllerAffinity(controller, context);
       return {
         ...controller.row,
+        minorVersion: toMinorVersion(controller.version),
         flags: toCelLiteral(omitDefaultSettings(controller.settings).map(formatFlagArgument)),
         resources: toCelLiteral(toContainerResources(controller.resources)),
         replicas: chooseControllerReplicas(controller, context),
@@ -48,5 +49,6 @@ export function generateControllerAdmissionPolicies(context: ConfigGenerationInp
         nodeAffinity: nodeAffinity && toDynamicCel(nodeAffinity)
       };
     });
-  return [renderManifestFile(CONTROLLER_ADMISSION_POLICY_PATH, context, {params: {controllers}})];
+  const params = {controllers, isInstaller: findPlatformInstaller(context) !== undefined};
+  return [renderManifestFile(CONTROLLER_ADMISSION_POLICY_PATH, context, {params})];
 }

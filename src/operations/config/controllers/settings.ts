@@ -5,7 +5,7 @@ import {forecastGrowth} from "../../../lib/analyses/growth/forecast.js";
 import {evaluateAsNumbers} from "../../../lib/common/engine/value.js";
 import {formatToAboutThreeDigits} from "../../../lib/common/text/format.js";
 import {getDeploymentConfigParameterValue} from "../../../lib/inputs/catalog/flags.js";
-import {getModelParameterValue} from "../../../lib/inputs/catalog/lookup.js";
+import {getModelParameterRow, getModelParameterValue} from "../../../lib/inputs/catalog/lookup.js";
 import type {CapiControllerDefaultRow} from "../../../lib/inputs/catalog/reference-schemas.js";
 import {getControllerSettingDefault, isVersionAtLeast} from "../../../lib/inputs/catalog/versions.js";
 import {
@@ -42,7 +42,6 @@ import {
   listCapiControllerDeployments
 } from "../providers.js";
 import {renderKubernetesObjectsByTemplateId} from "../template-renderer.js";
-import {hasRoomForStandbys} from "./standbys.js";
 
 /**
  * Returns the flag that enables leader election, if the upstream manifest omits it. Without leader election, two CAPM3
@@ -657,14 +656,11 @@ function managerNode({plan}: Pick<ConfigGenerationInputs, "plan">): PlanBomLine 
  */
 const SINGLE_REPLICA_COMPONENTS: readonly string[] = ["capd", "capim"];
 
-/** Returns a controller's replica count: 2 if it supports a standby that fits in its pool, and otherwise 1. */
+/** Returns a controller's replica count: the planned one if it supports a standby, and otherwise 1. */
 export function chooseControllerReplicas({row, component, settings}: Tuned, context: ConfigGenerationInputs): number {
   const elects = row.elects !== "" || settings.some(({name, value}) => name === "--leader-elect" && value === true);
-  return elects &&
-    !SINGLE_REPLICA_COMPONENTS.includes(component) &&
-    hasRoomForStandbys(context.plan, managerNode(context))
-    ? 2
-    : 1;
+  if (!elects || SINGLE_REPLICA_COMPONENTS.includes(component)) return 1;
+  return Math.ceil(getModelParameterRow(context.catalog, "controller-replicas").value);
 }
 
 /** The first Kubernetes version that supports `matchLabelKeys` in pod affinity by default. */

@@ -18,8 +18,9 @@ import type {ManagementClusterDemand} from "../../../lib/model/demand/demand.js"
 import {usesThanos} from "../../../lib/model/fleet/size-fleet.js";
 import {listManagementClusterDemands} from "../../../lib/model/plan/hardware.js";
 import {sizePrometheusVolumeGB} from "../../../lib/model/tiers/observability/metrics-volumes.js";
-import type {ReceiveComponent} from "../../../lib/model/tiers/observability/receive-pods.js";
+import {estimateLargestRuleSeries} from "../../../lib/model/tiers/observability/mixin-pods.js";
 import {sizeReceivePods} from "../../../lib/model/tiers/observability/receive-pods.js";
+import type {ByReceiveComponent} from "../../../lib/model/tiers/observability/receive-types.js";
 import {runsReceive} from "../../../lib/model/tiers/observability/thanos-receive.js";
 import type {ConfigGenerationInputs, ManagementClusterLocation} from "../context.js";
 import {listFleetLocations} from "../context.js";
@@ -41,8 +42,12 @@ export interface MetricsSite extends ManagementClusterLocation {
   readonly demand: ManagementClusterDemand;
   /** The dedicated observability nodes, if there are any. */
   readonly pool: PlanBomLine | undefined;
+  /** The memory of the nodes that run Prometheus, whether they are dedicated or not. */
+  readonly nodeGiB: number;
   /** The pods if the cluster runs Thanos Receive, or `undefined` if its Prometheus pair receives the metrics. */
-  readonly receive: Readonly<Record<ReceiveComponent, PodSize>> | undefined;
+  readonly receive: ByReceiveComponent<PodSize> | undefined;
+  /** The high estimate of the series that one standard alert reads from Thanos Receive. */
+  readonly largestRuleSeries?: number;
   /** The volume of each Prometheus replica. */
   readonly prometheusDiskGB: number;
   /** The volumes of all Prometheus replicas and ingesters. */
@@ -51,6 +56,12 @@ export interface MetricsSite extends ManagementClusterLocation {
 
 /** The share of a dedicated node's memory that one pod can use. The rest is for the system. */
 export const USABLE_NODE_MEMORY = 0.9;
+
+/** No generated volume claim is smaller. */
+export const MIN_CLAIM_GB = 10;
+
+/** Returns the size of the volume claim that holds this much data. */
+export const sizeClaimGB = (diskGB: number): number => Math.max(MIN_CLAIM_GB, Math.ceil(diskGB));
 
 /** Lists the management clusters that the folder sets up. */
 export const listMetricsSites = ({plan, catalog}: Inputs): MetricsSite[] =>
@@ -71,11 +82,13 @@ const describeSites = memoize((plan: Inputs["plan"], catalog: Inputs["catalog"])
       const hasReceive = usesThanos(plan) && needsReceive(demand, pool, context);
       return hasReceive ? describeReceive(demand, pool, context) : describePrometheusPair(demand, pool, context);
     });
-    return {...site, demand, pool, ...pods};
+    const lines = plan.bill.filter(({managementCluster}) => managementCluster === site.id);
+    const host = pool ?? lines.find(({role}) => role === "platform");
+    return {...site, demand, pool, nodeGiB: host?.memoryGiB.plan ?? Infinity, ...pods};
   });
 });
 
-type SitePods = Pick<MetricsSite, "receive" | "prometheusDiskGB" | "claimedGB">;
+type SitePods = Pick<MetricsSite, "receive" | "largestRuleSeries" | "prometheusDiskGB" | "claimedGB">;
 
 /** Returns the volume capacity on each dedicated node if the user chose its disk, and otherwise 0. */
 function getChosenVolumeGB(pool: PlanBomLine | undefined, {rule}: SizingContext): number {
@@ -91,7 +104,7 @@ function describePrometheusPair(
   const neededGB = toNumberFromOneSample(toLowLikelyHigh(sizePrometheusVolumeGB(demand, context)).likely);
   const prometheusDiskGB = Math.max(neededGB, getChosenVolumeGB(pool, context));
   const replicas = toNumberFromOneSample(context.rule("prometheus-replicas"));
-  return {receive: undefined, prometheusDiskGB, claimedGB: replicas * prometheusDiskGB};
+  return {receive: undefined, prometheusDiskGB, claimedGB: replicas * sizeClaimGB(prometheusDiskGB)};
 }
 
 /** The ingesters get whatever Prometheus leaves of a chosen disk. */
@@ -107,8 +120,11 @@ function describeReceive(
   const diskGB = Math.max(ingester.diskGB, (chosenGB - prometheusGB) / ingester.replicas);
   return {
     receive: {...pods, ingester: {...ingester, diskGB}},
+    ...(pods["mixin-query"] && {
+      largestRuleSeries: toNumberFromOneSample(estimateLargestRuleSeries(demand, context).high)
+    }),
     prometheusDiskGB: prometheus.diskGB,
-    claimedGB: prometheusGB + ingester.replicas * diskGB
+    claimedGB: prometheus.replicas * sizeClaimGB(prometheus.diskGB) + ingester.replicas * sizeClaimGB(diskGB)
   };
 }
 
@@ -123,7 +139,7 @@ function sizePods(
   demand: ManagementClusterDemand,
   pool: PlanBomLine | undefined,
   context: SizingContext
-): Record<ReceiveComponent, PodSize> {
+): ByReceiveComponent<PodSize> {
   const sizes = Object.entries(sizeReceivePods(demand, context)).map(([component, totals]) => {
     const replicas = countReplicas(component, toNumberFromOneSample(totals.replicas), pool, context);
     const perPod = (total: Operand, level: keyof LowLikelyHigh = "likely") =>

@@ -25,6 +25,10 @@ const isKeyless = (bucket: MetricsBucket, context: Inputs): boolean =>
 export const usesKeylessObjectStoreAuth = (context: Inputs): boolean =>
   listUsedBuckets(context).every((bucket) => isKeyless(bucket, context));
 
+/** Returns whether a Secret contains the JSON key of a Google Cloud service account. */
+export const usesGoogleKey = (context: Inputs): boolean =>
+  listUsedBuckets(context).some((bucket) => findCloud(bucket, context) === "gcp" && !isKeyless(bucket, context));
+
 /** Generates a Secret for each bucket that the folder's management clusters upload to, and the scripts for access. */
 export function generateObjectStoreFiles(context: ConfigGenerationInputs): ConfigFile[] {
   const buckets = listUsedBuckets(context);

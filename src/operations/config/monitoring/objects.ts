@@ -8,6 +8,7 @@ import {
   deploysExternalEtcd,
   findPlatformInstaller,
   findPlatformSetupInstructions,
+  hasPlatformPrometheus,
   isFleetTooSmallToNeedTuning
 } from "../context.js";
 import {generateApfManifest} from "../control-plane.js";
@@ -56,7 +57,7 @@ const compactDashboard = (json: string) => `${JSON.stringify(JSON.parse(json)).r
  * If a platform such as NKP supplies Prometheus, alerts and panels are limited to the metrics that it collects.
  */
 export function generateCommonManagementClusterManifests(context: ConfigAndAlertGenerationInputs): ConfigFile[] {
-  const installer = findPlatformInstaller(context);
+  const installer = hasPlatformPrometheus(context) ? findPlatformInstaller(context) : undefined;
   const isServed = (expr: string) => !installer || !new RegExp(installer.unread).test(expr);
   const alerts = context.operations.alerts.filter(
     ({id, ofLargeFleets}) =>
@@ -75,13 +76,16 @@ export function generateCommonManagementClusterManifests(context: ConfigAndAlert
   const monitoring = [
     ...forAnyPrometheus(alertContext, isServed),
     ...(installer ? [] : forBundledPrometheus({...context, labels: {[HEADROOM_MANAGED_PROMETHEUS_LABEL]: "true"}})),
+    ...(installer && usesThanos(context.plan)
+      ? [renderManifestFile("monitoring/prometheus-access.yaml", context)]
+      : []),
     renderManifestFile("monitoring/dashboard-map.yaml", context, {
       params: {dashboard: compactDashboard(dashboard)},
       values
     })
   ];
   const files = [
-    ...(findPlatformSetupInstructions(context)?.lacksPrometheus
+    ...(findPlatformSetupInstructions(context)?.lacksPrometheus && !usesThanos(context.plan)
       ? [renderManifestFile("monitoring/namespace.yaml", context)]
       : monitoring),
     ...(context.plan.scenario.managedControlPlane
@@ -110,16 +114,24 @@ const MANAGEMENT_FILE_NAMES: Readonly<Record<string, string>> = {
  * cluster. If the plan uses Thanos, each manifest includes the sidecar's Services.
  */
 export function generatePrometheusStackFiles(context: ConfigAndAlertGenerationInputs): ConfigFile[] {
-  const sidecars = usesThanos(context.plan)
-    ? listMetricsSites(context).map((site) => generateThanosSidecarServices(site, context))
-    : [];
   return [
     generateMonitoringHelmValues(context),
     renderManifestFile("alerting/routing.yaml", context, {params: {isLarge: !isFleetTooSmallToNeedTuning(context)}}),
-    ...generatePrometheusManifests(context).map((file, index) =>
-      joinYamlFiles(file.path, file.about, [file, ...sidecars.slice(index, index + 1)])
-    )
+    ...generateSitePrometheusFiles(context)
   ];
+}
+
+/** Generates the Prometheus pairs that Thanos needs on NKP, and the rest of the stack if the edition lacks it. */
+export const generateInstallerPrometheusFiles = (context: ConfigAndAlertGenerationInputs): ConfigFile[] =>
+  hasPlatformPrometheus(context) ? generateSitePrometheusFiles(context) : generatePrometheusStackFiles(context);
+
+function generateSitePrometheusFiles(context: ConfigAndAlertGenerationInputs): ConfigFile[] {
+  const sidecars = usesThanos(context.plan)
+    ? listMetricsSites(context).map((site) => generateThanosSidecarServices(site, context))
+    : [];
+  return generatePrometheusManifests(context).map((file, index) =>
+    joinYamlFiles(file.path, file.about, [file, ...sidecars.slice(index, index + 1)])
+  );
 }
 
 const objectFiles = (context: ConfigAndAlertGenerationInputs) => [

@@ -18,7 +18,8 @@ import {type CapiControllerDeployment, listCapiControllerDeployments} from "../p
 import {renderManifestFile, renderSettingsWithoutDefaults} from "../template-renderer.js";
 import {formatEtcdTargetsVariableName} from "../user-values/address-names.js";
 import type {MetricsSite} from "./ingestion.js";
-import {listMetricsSites, USABLE_NODE_MEMORY} from "./ingestion.js";
+import {listMetricsSites, sizeClaimGB, USABLE_NODE_MEMORY} from "./ingestion.js";
+import {getPrometheusRuleOwner, locateAlertmanager, runsBesidePlatformPrometheus} from "./rule-routing.js";
 
 /** The Prometheus Operator's default scrape timeout. */
 const TIMEOUT_SECONDS = 10;
@@ -162,6 +163,9 @@ function buildPrometheusParams(site: MetricsSite, context: ConfigAndAlertGenerat
     interval: formatInterval(context),
     lookback: exceedsLookback ? `${Math.ceil(2 * scrapeSeconds)}s` : undefined,
     retention: `${Math.ceil(plan.scenario.prometheusRetentionDays)}d`,
+    ...locateAlertmanager(context),
+    // With Thanos Receive, the ruler evaluates the only rules that NKP's Prometheus does not.
+    ruleOwner: site.receive && runsBesidePlatformPrometheus(context) ? undefined : getPrometheusRuleOwner(context),
     isCentral: centraliseMetrics,
     receives: centraliseMetrics && !site.receive,
     outageHours: getModelParameterRow(context.catalog, "metrics-outage-hours").value,
@@ -169,7 +173,7 @@ function buildPrometheusParams(site: MetricsSite, context: ConfigAndAlertGenerat
     cpu: `${millicores(cores)}m`,
     ...formatMemoryRequestAndLimit({likely: memoryGB.likely, high: sizePrometheusLimitGB(site)}, 512),
     diskShare: getModelParameterRow(catalog, "prometheus-disk-share").value,
-    storage: `${Math.max(10, Math.ceil(site.prometheusDiskGB))}G`,
+    storage: `${sizeClaimGB(site.prometheusDiskGB)}G`,
     thanos: usesThanos(plan),
     isExposed: usesThanos(plan) && !site.receive
   };
@@ -178,7 +182,7 @@ function buildPrometheusParams(site: MetricsSite, context: ConfigAndAlertGenerat
 /** Returns the memory limit of one replica: the high estimate, as far as its node allows. */
 export function sizePrometheusLimitGB(site: MetricsSite): number {
   const {memoryGB} = sizePrometheus(site);
-  const maxGB = site.pool ? (USABLE_NODE_MEMORY * site.pool.memoryGiB.plan * 1_024) / MIB_PER_GB : Infinity;
+  const maxGB = (USABLE_NODE_MEMORY * site.nodeGiB * 1_024) / MIB_PER_GB;
   return Math.max(memoryGB.likely, Math.min(memoryGB.high, maxGB));
 }
 

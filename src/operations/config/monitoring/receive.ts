@@ -9,7 +9,8 @@ import {buildPoolPlacement} from "../node-pools.js";
 import {renderManifestFile, renderManifestText} from "../template-renderer.js";
 import {listIngesterGroups} from "./ingester-groups.js";
 import type {MetricsSite, PodSize} from "./ingestion.js";
-import {listMetricsSites, USABLE_NODE_MEMORY} from "./ingestion.js";
+import {listMetricsSites, MIN_CLAIM_GB, USABLE_NODE_MEMORY} from "./ingestion.js";
+import {getPrometheusRuleOwner, locateAlertmanager} from "./rule-routing.js";
 import type {ThanosWorkload} from "./thanos-workload.js";
 import {
   computeQueryLimits,
@@ -25,6 +26,10 @@ import {
 import {routesWithinZone} from "./zones.js";
 
 export const RECEIVE_FILE_NAME = "thanos-receive.yaml";
+
+const MIXIN_QUERIER = "thanos-mixin-query";
+/** Twice the most cores of a pod, because a query also waits for the ingesters. */
+const MIXIN_QUERIES_PER_POD = 4;
 
 type Pods = NonNullable<MetricsSite["receive"]>;
 
@@ -54,9 +59,12 @@ function describeWorkloads(site: MetricsSite, pods: Pods, context: ConfigGenerat
     pool: site.pool?.role
   });
   const querierGiB = pods["site-query"].memoryGiB.likely;
+  const mixinQuerier = pods["mixin-query"];
+  // The queriers do not enforce their limits, so those of the ingesters must admit the queries of both.
+  const limits = computeQueryLimits(querierGiB, context, site.largestRuleSeries);
   const params = {
     id: site.id,
-    ...computeQueryLimits(querierGiB, context),
+    ...limits,
     copies: getModelParameterRow(catalog, "prometheus-replicas").value,
     outageHours: getModelParameterRow(context.catalog, "metrics-outage-hours").value,
     retentionDays: Math.ceil(plan.scenario.prometheusRetentionDays)
@@ -65,10 +73,23 @@ function describeWorkloads(site: MetricsSite, pods: Pods, context: ConfigGenerat
   const groups = listIngesterGroups(site, context);
   const ingesters = listHashringEndpoints(pods.ingester.replicas, groups);
   const stores = ["dns+thanos-ingester.monitoring.svc:10901", "dns+prometheus-operated.monitoring.svc:10901"] as const;
-  const endpoints = renderManifestText("thanos/endpoint-list.yaml", context, {
-    local: stores.map((address) => ({address})),
-    remote: []
-  });
+  const listEndpoints = (name: string, addresses: readonly string[]) => {
+    const local = addresses.map((address) => ({address}));
+    const text = renderManifestText("thanos/endpoint-list.yaml", context, {local, remote: []});
+    return {folder: "endpoints", name, data: {"endpoints.yaml": text}};
+  };
+  const mixinWorkloads: ThanosWorkload[] = mixinQuerier
+    ? [
+        {
+          name: MIXIN_QUERIER,
+          command: "query",
+          about: "Evaluates the standard alerts, so that they never queue behind a dashboard.",
+          ...place(mixinQuerier),
+          flags: renderQuerierFlags(undefined, false, stores[0], context, {...limits, queries: MIXIN_QUERIES_PER_POD}),
+          config: listEndpoints("thanos-mixin-endpoints", [stores[0]])
+        }
+      ]
+    : [];
   return [
     {
       name: "thanos-ingester",
@@ -76,7 +97,7 @@ function describeWorkloads(site: MetricsSite, pods: Pods, context: ConfigGenerat
       about: "Stores recent samples, and uploads them to object storage.",
       ...place(pods.ingester),
       groups,
-      diskGB: Math.max(10, pods.ingester.diskGB),
+      diskGB: Math.max(MIN_CLAIM_GB, pods.ingester.diskGB),
       flags: renderThanosFlags("receive", context, {...params, isIngester: true, isRouter: false}),
       mounts: [OBJECT_STORE_MOUNT]
     },
@@ -100,8 +121,9 @@ function describeWorkloads(site: MetricsSite, pods: Pods, context: ConfigGenerat
       ...place(pods["site-query"]),
       flags: renderQuerierFlags(querierGiB, true, stores[0], context),
       mounts: [["server-tls", "secret", "thanos-sidecar-tls"]],
-      config: {folder: "endpoints", name: "thanos-site-endpoints", data: {"endpoints.yaml": endpoints}}
-    }
+      config: listEndpoints("thanos-site-endpoints", stores)
+    },
+    ...mixinWorkloads
   ];
 }
 
@@ -117,16 +139,31 @@ function listHashringEndpoints(replicas: number, groups: ThanosWorkload["groups"
 
 /** Generates the alerts on workload cluster metrics and, with Thanos Receive, the ruler that evaluates them. */
 export function generateWorkloadAlerts(site: MetricsSite, context: ConfigGenerationInputs): ConfigFile {
-  const ruler = site.receive?.ruler;
+  const {receive} = site;
+  const describeRuler = (name: string, size: PodSize | undefined, querier: string, enforcedLabel?: string) =>
+    size
+      ? [
+          {
+            name,
+            querier,
+            enforcedLabel,
+            replicas: size.replicas,
+            cpu: formatCores(size.cores),
+            memory: formatGiB(size.memoryGiB.likely)
+          }
+        ]
+      : [];
   const placement = site.pool && buildPoolPlacement(site.pool.role);
   const params = {
     id: site.id,
     outageHours: getModelParameterRow(context.catalog, "metrics-outage-hours").value,
-    ruler,
+    owner: receive ? "headroom-workloads" : getPrometheusRuleOwner(context),
+    rulers: [
+      ...describeRuler("workloads", receive?.ruler, "thanos-site-query"),
+      ...describeRuler("mixins", receive?.["mixin-ruler"], MIXIN_QUERIER, "namespace_of_cluster")
+    ],
+    ...locateAlertmanager(context),
     tag: getThanosImageTag(context),
-    replicas: ruler?.replicas,
-    cpu: ruler && formatCores(ruler.cores),
-    memory: ruler && formatGiB(ruler.memoryGiB.likely),
     tolerations: placement?.tolerations,
     nodeAffinity: placement?.affinity ?? {}
   };

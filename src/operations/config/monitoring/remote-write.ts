@@ -11,7 +11,7 @@ import {estimateSeriesPerWorkloadCluster} from "../../../lib/model/demand/worklo
 import type {ConfigFile} from "../config-file.js";
 import {createSettingWithoutDefault} from "../config-file.js";
 import type {ConfigGenerationInputs} from "../context.js";
-import {formatEnvsubstPlaceholder, listWorkloadClusterNamespaces} from "../context.js";
+import {findPlatformInstaller, formatEnvsubstPlaceholder, listWorkloadClusterNamespaces} from "../context.js";
 import {findLongestRttMs} from "../round-trips.js";
 import {renderManifestFile, renderManifestText, renderTextTemplate} from "../template-renderer.js";
 import type {MetricsSite} from "./ingestion.js";
@@ -88,7 +88,9 @@ function generateProxyAndAgent(
   };
 
   const several = listWorkloadClusterNamespaces(context).length > 1;
+  const isNkp = findPlatformInstaller(context) !== undefined;
   const values = renderManifestText("clusters/metrics-agent-values.yaml", context, {
+    isNkp,
     interval: `${Math.round(scenario.scrapeSeconds)}s`,
     replicas: range(destinations).map((replica) => ({replica})),
     maxShards,
@@ -105,7 +107,7 @@ function generateProxyAndAgent(
     }),
     renderManifestFile("clusters/metrics-agent.yaml", context, {
       path: `clusters/metrics-agent${suffix}.yaml`,
-      params: {several, single: !several, values}
+      params: {several, single: !several, isNkp, values}
     })
   ];
 }

@@ -5,7 +5,7 @@ import {GLOBAL_REGION} from "../../../lib/inputs/scenario/parse.js";
 import {getRegionProvider} from "../../../lib/inputs/scenario/region-providers.js";
 import {usesThanos} from "../../../lib/model/fleet/size-fleet.js";
 import {type ConfigFile, joinYamlFiles} from "../config-file.js";
-import type {ConfigAndAlertGenerationInputs} from "../context.js";
+import {type ConfigAndAlertGenerationInputs, findPlatformInstaller} from "../context.js";
 import {coversRegion} from "../folder-scope.js";
 import {renderManifestFile, renderScriptFile} from "../template-renderer.js";
 import {resolveCapiObjectApiVersion} from "../versions.js";
@@ -18,7 +18,8 @@ import {
   listMetricsSites,
   listUsedBuckets
 } from "./ingestion.js";
-import {formatObjectStoreFolder, generateObjectStoreFiles} from "./object-store.js";
+import {buildMixinScriptParams} from "./mixin-rules.js";
+import {formatObjectStoreFolder, generateObjectStoreFiles, usesGoogleKey} from "./object-store.js";
 import {generateReceiveFiles, generateWorkloadAlerts} from "./receive.js";
 import {generateBucketComponents} from "./thanos-global.js";
 import {renderThanosFlags} from "./thanos-workload.js";
@@ -47,7 +48,13 @@ function generateSetupScript(context: ConfigAndAlertGenerationInputs): ConfigFil
   const toPattern = (some: readonly MetricsSite[]) => some.map(({path}) => path).join(" | ");
   const params = {
     api: resolveCapiObjectApiVersion(context).version,
+    ...buildMixinScriptParams(context),
+    // NKP owns its Cluster objects, so they are selected by a label that they already have.
+    labelsClusters: !findPlatformInstaller(context),
+    clusterLabel: findPlatformInstaller(context) ? "cluster.x-k8s.io/cluster-name" : "metrics-of",
     hasReceive,
+    hasMixinRuler: sites.some(({receive}) => receive?.["mixin-ruler"]),
+    hasGoogleKey: usesGoogleKey(context),
     hasHostGroups: hasIngesterGroups("group", context),
     smallSites: hasReceive && toPattern(sites.filter(({receive}) => !receive)),
     hasResidency: regional.length > 0,

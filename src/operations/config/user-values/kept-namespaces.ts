@@ -2,9 +2,9 @@
 // they may still be running there.
 
 import {formatList} from "../../../lib/common/text/format.js";
+import type {OutputFileReader} from "../config-file.js";
 import {type ConfigGenerationInputs, listWorkloadClusterNamespaces, listWorkspaces} from "../context.js";
 import type {ConfigNotice} from "../notices.js";
-import type {OutputFileReader} from "./update-folder.js";
 
 const BACKUP_SCRIPT = "backup/clusters.sh";
 const NAMESPACE = /^[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?$/;

@@ -2,7 +2,7 @@
 // result.
 
 import {getErrorMessage} from "../../../lib/common/text/parse.js";
-import type {ConfigFile} from "../config-file.js";
+import type {ConfigFile, OutputFileReader} from "../config-file.js";
 import type {ConfigAndAlertGenerationInputs} from "../context.js";
 import {
   detectExistingOptionalFileGroups,
@@ -29,9 +29,6 @@ import {
   SOURCE_VALUES_SH_LINE_PATTERN,
   USER_VALUES_FILE_NAME
 } from "./values-file.js";
-
-/** Returns the text of a file in the output directory, or undefined if the file does not exist. */
-export type OutputFileReader = (path: string) => string | undefined;
 
 export interface ConfigFolderUpdate {
   /** The files to write. They include values.sh only if the folder does not have it. */

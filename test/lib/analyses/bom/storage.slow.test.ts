@@ -66,8 +66,8 @@ describe("the storage table", () => {
     const etcd = rows.find(({storageClass}) => storageClass === "etcd");
     const members = planned.bill.find(({hostsEtcd}) => hostsEtcd)?.nodes.plan ?? 0;
 
-    // A write has 3 kB and is stored three times, in 4 kB pages.
-    expect(etcd?.writeIops).toBe(Math.ceil((members * writes * 3 * 3) / 4));
+    // A write takes 3.3 operations, and each of ten commits per second takes 7.
+    expect(etcd?.writeIops).toBe(Math.ceil(members * (writes * 3.3 + 10 * 7)));
     expect(etcd).toMatchObject({disks: members, minIopsPerDisk: 1_200, maxLatencyMs: 10});
   });
 

@@ -113,10 +113,10 @@ describe("comparison reports", () => {
     // - a load balancer at 0.0225/hour = 16.4
     // - three NAT gateways at 0.048 = 105.1, with three addresses at 0.005 = 11
     // - 144 GB of cross-zone etcd traffic at 0.01 = 1.4
-    // - two Prometheus replicas that scrape 613,000 series of 10 bytes every 30 s, two thirds of them across zones:
-    //   667 GiB at 0.01 in each direction = 13.3
+    // - two Prometheus replicas that scrape 144,000 series of 10 bytes every 30 s, two thirds of them across zones:
+    //   157 GiB at 0.01 in each direction = 3.1
     expect(formatPlanComparisonSummary(compared, catalog)).toMatch(
-      /^committed has the lowest amortized monthly cost\..* committed has 5 VMs and costs \$9,992 upfront plus \$192\/month\./
+      /^committed has the lowest amortized monthly cost\..* committed has 5 VMs and costs \$9,992 upfront plus \$182\/month\./
     );
     expect(formatPlanComparisonReport(compared)).toMatch(/^Upfront \(CapEx\) +\$0 +\$9,992 +\$45,120 +\+\$9,992 /m);
     expect(formatPlanDiffPullRequestComment(compared, catalog)).toContain(

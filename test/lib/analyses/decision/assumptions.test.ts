@@ -122,3 +122,21 @@ test.each([
 ])("rows %s that should become %s, with the focus in %s, become %s", (shown, wanted, focused, expected) => {
   expect(keepSlots([...shown], [...wanted], focused).join("")).toBe(expected);
 });
+
+describe("a price box", () => {
+  const warn = (id: "server" | "license", usd: number, input: ScenarioInput = {}) => {
+    const ask = (settings: ScenarioInput) =>
+      getQuestion(id, {...toContext(settings), serverModel: "32x512:7.68TB"}).inputs[0];
+    return ask({...input, ...ask(input)?.write(usd, input)})?.warning;
+  };
+
+  test("questions an amount that is 100 times off, in the plan's currency", () => {
+    expect(warn("server", 44, {currency: {EUR: 0.75}})).toMatch(/^Host price: 33 EUR is [\d,]+× lower/);
+    expect(warn("server", 0, {hosts: "new"})).toMatch(/^Server price: at a price of 0/);
+    expect(warn("license", 35_000)).toMatch(/^Hypervisor license: 35,?000 USD is 100× higher/);
+  });
+
+  test("accepts a plausible amount", () => {
+    expect([warn("server", 20_000), warn("license", 190), warn("license", 0)].filter(Boolean)).toEqual([]);
+  });
+});

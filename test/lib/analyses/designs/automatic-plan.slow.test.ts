@@ -57,9 +57,9 @@ describe("a cheaper design that gives something up", () => {
     const cheapest = designs.find(({isLowestCost}) => isLowestCost);
 
     expect(designs[0]).toMatchObject({isRecommended: true, layout: "regional", tradeOff: "", regionBlastRadius: 1 / 3});
-    expect(cheapest).toMatchObject({layout: "multi", regionBlastRadius: 1});
-    expect(cheapest?.tradeOff).toContain("region-2 and region-3");
-    expect(savings.filter(({changes}) => "layout" in changes)).toEqual([]);
+    expect(cheapest).toMatchObject({name: "2 hubs", regionBlastRadius: 2 / 3});
+    expect(cheapest?.tradeOff).toMatch(/^Manages region-[23] remotely/);
+    expect(savings.filter(({changes}) => "layout" in changes || "managementRegions" in changes)).toEqual([]);
   });
 
   test("is a way to save if it drops the workers, and brings no other advice once it is applied", () => {

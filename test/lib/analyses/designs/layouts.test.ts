@@ -27,10 +27,10 @@ function numbersIn(value: unknown, path = ""): [string, number][] {
 }
 
 describe("the list of layout options", () => {
-  test("changes its default from Single to Regional above 1,300 clusters in three regions", () => {
+  test("changes its default from Single to Regional above 1,200 clusters in three regions", () => {
     const current = (clusters: number) =>
       listOptions({clusters, growthPercent: 0, regions: numberedRegions(3)}).find(({isCurrent}) => isCurrent)?.id;
-    expect([current(1_300), current(1_301)]).toEqual(["single", "regional"]);
+    expect([current(1_200), current(1_201)]).toEqual(["single", "regional"]);
   });
 
   test("selects the default layout with layout=auto, even if the current plan uses another layout", () => {

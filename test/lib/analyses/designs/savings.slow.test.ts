@@ -149,12 +149,18 @@ test.each([
 });
 
 test("starting with the second management cluster is offered if a larger fleet would cost less", () => {
-  const ofSize = (clusters: number): ScenarioInput => ({provider: "metal3", clusters, machines: 25 * clusters});
+  // With the default lookahead, the plan would start with both by itself.
+  const ofSize = (clusters: number): ScenarioInput => ({
+    provider: "metal3",
+    clusters,
+    machines: 25 * clusters,
+    lookahead: "first-period"
+  });
   const getTco = (input: ScenarioInput) => forecastGrowth(input, onprem, TODAY).money?.tco ?? Number.NaN;
-  expect(getTco(ofSize(898))).toBeLessThan(getTco(ofSize(816)));
+  expect(getTco(ofSize(898))).toBeLessThan(getTco(ofSize(860)));
 
-  const {savings} = runSteps(findWaysToSave(createFleet(ofSize(816), onprem, TODAY)));
+  const {savings} = runSteps(findWaysToSave(createFleet(ofSize(860), onprem, TODAY)));
   const changes = savings.find(({id}) => id === "design")?.changes;
   expect(changes).toEqual({minManagementClusters: 2});
-  expect(getTco({...ofSize(816), ...changes})).toBeLessThanOrEqual(getTco(ofSize(898)));
+  expect(getTco({...ofSize(860), ...changes})).toBeLessThanOrEqual(getTco(ofSize(898)));
 });

@@ -106,7 +106,7 @@ describe("failure analysis", () => {
     const lost = rows.find(({scope}) => scope === "management-cluster");
     expect(lost?.recoveryMinutes.likely).toBeGreaterThan(40);
     expect(lost?.message).toMatchInlineSnapshot(
-      `"If management cluster mc1 in region-1 fails, 300 workload clusters keep running, unmanaged (RTO: 1.6 h). No management cluster is available for failover. Build a new one and restore it from a backup."`
+      `"If management cluster mc1 in region-1 fails, 300 workload clusters keep running, unmanaged (RTO: 1.8 h). No management cluster is available for failover. Build a new one and restore it from a backup."`
     );
   });
 

@@ -26,7 +26,8 @@ describe("the failure of a management cluster", () => {
         machines: 52_500,
         regions: inRegions(0.4, 0.36, 0.24),
         managementClusters: 7,
-        components: {"nkp-autoscaler": 0}
+        components: {"nkp-autoscaler": 0},
+        tenants: {nkp: 0}
       },
       "management-cluster"
     );

@@ -11,7 +11,7 @@ function listReservations(clusters: number): string[] {
 
 test("an order of one pool names its VMs", () => {
   expect(listReservations(12)[0]).toMatch(/^Reserve 3 VMs, each with 8 vCPU, 16 GiB RAM and 100 GiB of disk/);
-  expect(listReservations(300)[1]).toBe("Reserve 1 more VM with 8 vCPU, 32 GiB RAM and 110 GiB of disk");
+  expect(listReservations(300)[1]).toBe("Reserve 1 more VM with 8 vCPU, 32 GiB RAM and 100 GiB of disk");
 });
 
 test("an order of two pools gives their totals", () => {

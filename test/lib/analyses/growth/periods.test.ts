@@ -76,7 +76,7 @@ describe("purchase periods", () => {
 
 describe("management clusters", () => {
   test("are not full on arrival, unless the user chose their number", () => {
-    const count = (input: ScenarioInput) => plan({clusters: 1_300, ...input}, catalogs.onprem).management.clusters;
+    const count = (input: ScenarioInput) => plan({clusters: 1_200, ...input}, catalogs.onprem).management.clusters;
     expect([{}, {growthPercent: 0}, {managementClusters: 1}].map(count)).toEqual([2, 1, 1]);
   });
 

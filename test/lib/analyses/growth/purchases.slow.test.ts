@@ -338,11 +338,13 @@ describe("purchase schedule", () => {
 
   test("lists the cloud instances to add and replace, with new commitment costs", () => {
     // This measurement makes the control plane outgrow its instances before the fleet is split.
-    const measured = {apiServerMemoryGB: 1.02};
+    const measured = {apiServerMemoryGB: 0.87};
+    // With this many machines, each region needs another worker in the same month.
+    const machines = 24_000;
     // With 4 vCPU, it moves to another instance family. The workers keep their size.
     const overrides = {"rule/large-api-vcpu": 4, "rule/ladder-memory-ratio": 3};
     const forecast = forecastGrowth(
-      {...onAws, platform: "cluster-api", headroomPercent: 0, policyCap: 540, measured, overrides},
+      {...onAws, machines, platform: "cluster-api", headroomPercent: 0, policyCap: 540, measured, overrides},
       aws,
       NOVEMBER
     );

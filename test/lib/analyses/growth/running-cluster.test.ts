@@ -32,6 +32,16 @@ describe("judgeRunningCluster", () => {
     expect(judgeRunningCluster(openCluster(6, {ownNodes: {controlPlanes}}).forecast())).toBe("not-redundant");
   });
 
+  test.each([
+    [1, "too-small"],
+    [2, "fits"]
+  ])("judges an idle control plane with %i vCPU as %s, because kubeadm requires 2", (controlPlaneVcpu, verdict) => {
+    const idle = {clusters: 2, machines: 6, platform: "cluster-api", ownNodes: {controlPlaneVcpu}} as const;
+    const forecast = openCluster(3, idle).forecast();
+    expect(judgeRunningCluster(forecast)).toBe(verdict);
+    expect(forecast.plan.bill.find(({role}) => role === "control-plane")?.vcpu.plan).toBeGreaterThanOrEqual(2);
+  });
+
   test("judges today's fleet, whatever its growth and headroom", () => {
     expect(judgeRunningCluster(openCluster(6, {growthPercent: 200, headroomPercent: 50}).forecast())).toBe("fits");
   });

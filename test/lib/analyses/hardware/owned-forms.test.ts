@@ -82,7 +82,7 @@ describe("node pools", () => {
   });
 
   test("order workers only for the region that lacks them", () => {
-    const input = edit({...fleet, clusters: 900, regions}, ownedPoolsForm, (rows, add) =>
+    const input = edit({...fleet, clusters: 2_000, regions}, ownedPoolsForm, (rows, add) =>
       add(add(rows)).map((row, index) => ({
         ...row,
         ...(index === 3 ? {count: "2", vcpu: "4", memoryGiB: "16"} : {vcpu: "16", memoryGiB: "64"})

@@ -100,7 +100,8 @@ describe("Monte Carlo simulation compared with closed-form results", () => {
   }
 
   test("gives mean utilizations that match plan() at the parameter means", () => {
-    for (const input of [{clusters: 300}, {clusters: 2_400, machines: 30_000}]) {
+    // The simulations keep the plan's management clusters, so the plan at the means must not build another early.
+    for (const input of [{clusters: 300}, {clusters: 2_400, machines: 30_000, lookahead: "first-period" as const}]) {
       const all = selectParametersToSample(listUncertainModelParameters(plan(input, priced), priced, {}));
       const constants = all.filter(({kind}) => kind === "constant");
       const sample = sampleParameters(constants, 4_000, 1);

@@ -16,6 +16,7 @@ import type {Catalog} from "../../../../src/lib/inputs/catalog/tables.js";
 import {scalingGuideTierIds} from "../../../../src/lib/inputs/catalog/vocabulary.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {completeScenario} from "../../../../src/lib/inputs/scenario/scenario.js";
+import {countStartingClusters} from "../../../../src/lib/model/fleet/starting-count.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
 import {catalog, pricedCatalog} from "../../../support/library.js";
 import {scenarioPresets} from "../../../support/presets.js";
@@ -37,10 +38,14 @@ function expectPlans(
   const parameters = selectParametersToSample(listUncertainModelParameters(plan(input, priced), priced, marks));
   const sample = sampleParameters(parameters, count, seed);
   const drawn = simulatePlans(input, priced, sample);
+
+  // The server and the first management clusters are chosen before the load is known.
+  const server = keepPlannedServer(input, priced);
+  const kept = {...countStartingClusters(completeScenario(input, priced), priced, server.serverSize), ...server};
   for (let draw = 0; draw < count; draw++) {
     const value = (parameter: number) => sample.getValues(parameter)[draw] as number;
     const sampled = applySampledValues(input, priced, parameters, value);
-    const planned = plan(sampled.input, sampled.catalog, keepPlannedServer(input, priced));
+    const planned = plan(sampled.input, sampled.catalog, kept);
     for (const key of simulatedPlanFieldNames)
       expect.soft([key, drawn.results[key][draw]], JSON.stringify(input)).toEqual([key, readResult(planned, key)]);
     for (const {id, utilisation} of planned.limits)

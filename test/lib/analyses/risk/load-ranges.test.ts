@@ -32,7 +32,11 @@ const ownNodes = {
 const fleets: readonly [name: string, input: ScenarioInput, catalog: Catalog][] = [
   ["two regions with Thanos", metrics, onprem],
   ["EKS", {clusters: 400, provider: "aws", managedControlPlane: true, centraliseMetrics: true}, aws],
-  ["chosen pools", {...metrics, ...LIGHT_NKP, ...fixedMachineLimit, pools: ["platform=9:16x64"]}, onprem],
+  [
+    "chosen pools",
+    {...metrics, ...LIGHT_NKP, ...fixedMachineLimit, scrapeSeconds: 25, pools: ["platform=9:16x64"]},
+    onprem
+  ],
   ["new servers", {clusters: 300, hosts: "new", centraliseMetrics: true}, onprem],
   ["existing nodes", {clusters: 140, provider: "openstack", ownNodes}, onprem],
   ["hosted control planes", {clusters: 150, controlPlaneMachines: 0, hostedControlPlanes: "kamaji"}, onprem]

@@ -65,7 +65,7 @@ describe("a newly saved plan", () => {
     [13_000, 3]
   ])("keeps its two management clusters if a limit of %i machines calls for %i", (machines, needed) => {
     const catalog = release(machines);
-    expect(planBom(fleet, catalog).ordered.management.clusters).toBe(needed);
+    expect(planBom({...fleet, lookahead: "first-period"}, catalog).ordered.management.clusters).toBe(needed);
     expect(open(link, catalog).ordered.management.clusters).toBe(2);
   });
 
@@ -83,7 +83,7 @@ describe("a newly saved plan", () => {
 
     expect(describeHardware(opened, catalog)).not.toEqual(saved);
     expect(changes?.sentences.join(" ")).toMatch(
-      /Saved with Platform workers on \d+ nodes of 8 vCPU and 64 GiB; this release/
+      /Saved with Platform workers on \d+ nodes of 8 vCPU and 32 GiB; this release/
     );
     expect(describeHardware(planBom({...fleet, ...changes?.lock}, catalog), catalog)).toEqual(saved);
 

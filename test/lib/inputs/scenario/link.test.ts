@@ -107,6 +107,7 @@ describe("scenario share links", () => {
       components: {"nkp-autoscaler": 0},
       capiVersion: "v1.13",
       lookahead: "none",
+      overrides: {"rule/dense-node-pods": 110},
       sizedFor: "today"
     });
     expect(stored("?clusters=60&provider=azure&v=4"), "no servers to buy").toEqual({

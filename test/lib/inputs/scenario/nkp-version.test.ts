@@ -8,6 +8,7 @@ import {parseScenarioFile} from "../../../../src/lib/inputs/scenario/file.js";
 import {formatScenarioQuery, parseScenarioQuery} from "../../../../src/lib/inputs/scenario/link.js";
 import {scaleTierPresets} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {completeScenario} from "../../../../src/lib/inputs/scenario/scenario.js";
+import {resolveComponentVersion} from "../../../../src/lib/model/demand/managers.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {catalog} from "../../../support/library.js";
@@ -49,14 +50,16 @@ describe("controller flags on NKP", () => {
     expect(Object.fromEntries(counts)).toEqual({small: 0, medium: 0, large: 1, xl: 1, extreme: 1});
   });
 
-  test("are left to the user, also in the action plan", () => {
-    const step = buildActionPlan(forecastGrowth({clusters: 300}, onprem, "2026-12-30"), onprem).find(
-      ({kind}) => kind === "flags"
-    );
-    expect(step?.what).toContain("NKP installer");
-    expect(listFlagNotices({clusters: 300})[0]?.message).toContain("NKP installer");
-    expect(listFlagNotices({clusters: 300, platform: "argo-cd", capiVersion: "v1.12"})[0]?.message).not.toContain(
-      "NKP"
-    );
+  test("are in the action plan, as on any other platform", () => {
+    const findStep = (input: ScenarioInput) =>
+      buildActionPlan(forecastGrowth(input, onprem, "2026-12-30"), onprem).find(({kind}) => kind === "flags")?.what;
+    expect(findStep({clusters: 300})).toContain("controller flags");
+    expect(findStep({clusters: 300})).toBe(findStep({clusters: 300, platform: "argo-cd", capiVersion: "v1.12"}));
   });
+});
+
+test("NKP 2.19 runs CAPX v1.10, which other platforms do not pair with Cluster API v1.12", () => {
+  const resolve = (input: ScenarioInput) => resolveComponentVersion("capx", plan(input, onprem).scenario);
+  const fleets: ScenarioInput[] = [{}, {providerVersion: "v1.9"}, {platform: "argo-cd", capiVersion: "v1.12"}];
+  expect(fleets.map(resolve)).toEqual(["v1.10", "v1.9", "v1.9"]);
 });

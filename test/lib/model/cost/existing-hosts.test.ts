@@ -94,9 +94,9 @@ describe("checking whether the VMs fit on existing hosts", () => {
       const ownHosts = {hosts: 12, cores: 96, memoryGiB: 1_024, usedPercent: 50, ...(diskTB && {diskTB})};
       return checkExistingHostCapacity(plan({...fleet, ownHosts, prices}, onprem), onprem)?.objectsFit;
     };
-    // The first region has about 250 TB of objects and 13 TB of VM disks. Of 11 hosts, six hosts' worth is in use,
+    // The first region has about 235 TB of objects and 13 TB of VM disks. Of 11 hosts, six hosts' worth is in use,
     // so the usable space is 5 × 0.35 × the TB per host.
-    expect([objectsFit(5), objectsFit(145), objectsFit(155), objectsFit()]).toEqual([false, false, true, false]);
+    expect([objectsFit(5), objectsFit(135), objectsFit(145), objectsFit()]).toEqual([false, false, true, false]);
     // With this price, object storage is bought as a service.
     expect(objectsFit(5, {"onprem/object-usd-per-tb-month": 3.6})).toBe(true);
   });

@@ -10,7 +10,9 @@ const onprem = await pricedCatalog("onprem");
 const at = (usd: number) => ({prices: {"onprem/licence-usd-per-core": usd}});
 
 describe("the nominal license price", () => {
-  const fleets = [120, 250, 500, 900].map((clusters) => ({clusters, hosts: "new", centraliseMetrics: true}) as const);
+  const fleets = [120, 250, 350, 400, 900].map(
+    (clusters) => ({clusters, hosts: "new", centraliseMetrics: true}) as const
+  );
   const listServers = (changes: ScenarioInput) =>
     fleets.map((fleet) => getServerModel(plan({...fleet, ...changes}, onprem)));
 

@@ -56,7 +56,12 @@ describe("purchase summary", () => {
     const {
       provisioned: {lines, orders},
       cost
-    } = planPurchases({clusters: 300, hosts: "new", components: {...LIGHT_NKP.components, "nkp-autoscaler": 0}});
+    } = planPurchases({
+      ...LIGHT_NKP,
+      clusters: 300,
+      hosts: "new",
+      components: {...LIGHT_NKP.components, "nkp-autoscaler": 0}
+    });
     const allocatedHosts = lines.reduce((sum, {hosts}) => sum + (hosts?.plan ?? 0), 0);
     expect(allocatedHosts).toBeCloseTo(cost?.hosts[0]?.hosts.plan ?? 0, 9);
     expect(orders).toMatchObject([{id: "host", count: cost?.hosts[0]?.hosts, cores: 24, memoryGiB: 128}]);

@@ -2,6 +2,8 @@
 
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
+import {listNetworkRows} from "../../../../src/lib/analyses/bom/network.js";
+import {sumWanMbps} from "../../../../src/lib/analyses/designs/assessment/wan.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {getFlowKind} from "../../../../src/lib/model/cost/traffic.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
@@ -37,6 +39,21 @@ describe("a management plane on AWS", () => {
     const regions = ["us-east-1", "eu-west-1"].map((name) => ({name, share: 0.5}));
     const lines = listLines({provider: "vsphere", priceBook: "aws", regions, layout: "single"});
     expect(lines.map(({region}) => region)).not.toContain("eu-west-1");
+  });
+
+  test("is reached over the WAN from its own region too, if the fleet runs on premises", () => {
+    const input: ScenarioInput = {provider: "vsphere", priceBook: "aws", layout: "single", wanPrice: 20};
+    const regions = ["us-east-1", "eu-west-1"].map((name) => ({name, share: 0.5}));
+    const planned = planFleet({...input, regions});
+    const links = listNetworkRows(planned, getCatalog(input)).filter(({kind}) => kind === "regions");
+    const gib = (sum(links, ({averageMbps}) => averageMbps) * 1e6 * 2_628_000) / 8 / 2 ** 30;
+
+    // The regions are equal, and the controllers add little to the remote write of both.
+    expect(links.map(({from}) => from)).toEqual(["us-east-1", "eu-west-1"]);
+    expect(links[0]?.peakMbps).toBeCloseTo(Number(links[1]?.peakMbps), 3);
+    expect(gib / WRITTEN_GIB).toBeCloseTo(1.05, 1);
+    const billed = sum(planned.cost?.lines ?? [], ({item, month}) => (item === "WAN bandwidth" ? month.plan : 0));
+    expect(billed).toBeCloseTo(20 * sumWanMbps(planned, getCatalog(input)), 0);
   });
 
   test("reports the traffic of a cloud whose prices are not loaded as unpriced", () => {

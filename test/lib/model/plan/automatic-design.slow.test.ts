@@ -12,6 +12,7 @@ import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import {includesStandby} from "../../../../src/lib/model/placement/placement.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {getCapacity} from "../../../../src/lib/model/plan/capacity.js";
+import {getCountRule} from "../../../../src/lib/model/plan/origin.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {fixedMachineLimit} from "../../../support/machine-limit.js";
 import {onprem} from "../../../support/priced.js";
@@ -20,6 +21,7 @@ const TODAY = "2026-12-28";
 
 const count = (input: ScenarioInput) => plan(input, onprem).management.clusters;
 const getUsd = (input: ScenarioInput) => plan(input, onprem).cost?.month.plan ?? Number.NaN;
+const getTco = (input: ScenarioInput) => forecastGrowth(input, onprem, TODAY).money?.tco ?? Number.NaN;
 
 /** Counts the management clusters of a scenario file and of a plan file that were saved with a defaults version. */
 const countReopened = (input: ScenarioInput, version: number) =>
@@ -71,7 +73,13 @@ describe("the automatic failover reserve", () => {
       for (const fleet of fleets) {
         const kinds = (["spread", "standby"] as const).map((failoverReserve) => ({...fleet, failoverReserve}));
         const rivals = kinds.filter((kind) => count(kind) <= count(fleet));
-        expect(getUsd(fleet)).toBeLessThanOrEqual(1.05 * Math.min(...rivals.map(getUsd)));
+        expect(rivals).not.toEqual([]);
+        // A management cluster that is built early costs more today, so it has to pay off within the horizon.
+        const isEarly = getCountRule(plan(fleet, onprem)) === "nodes";
+        for (const rival of rivals) {
+          const getCost = isEarly && count(rival) < count(fleet) ? getTco : getUsd;
+          expect(getCost(fleet)).toBeLessThanOrEqual(1.05 * getCost(rival));
+        }
       }
     }
   );

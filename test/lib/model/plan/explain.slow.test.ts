@@ -40,6 +40,8 @@ const files: Record<string, keyof Catalog> = {
   "upstream/acm-observability.csv": "acmObservability",
   "demand/constants.csv": "constants",
   "demand/disk-writes.csv": "diskWrites",
+  "demand/io.csv": "ioParameters",
+  "demand/tenants.csv": "tenants",
   "demand/object-kinds.csv": "objectKinds",
   "demand/largest-runs.csv": "largestRuns",
   "capi/versions.csv": "capiVersions",
@@ -55,7 +57,8 @@ const files: Record<string, keyof Catalog> = {
   "platform/platforms.csv": "platforms",
   "platform/components.csv": "components",
   "platform/pods.csv": "componentPods",
-  "platform/watchers.csv": "watchers"
+  "platform/watchers.csv": "watchers",
+  "platform/writes.csv": "platformWrites"
 };
 
 function readCell({cell}: Explanation, tables: Catalog): unknown {

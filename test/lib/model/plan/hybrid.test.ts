@@ -247,7 +247,7 @@ describe("growth per profile", () => {
 
   test("keeps the data centers constant in the limits table", () => {
     const forecast = forecastGrowth(
-      {classes, by: "2027-04-01", profileGrowth: ["store:2500", "dc:none"]},
+      {classes, platform: "cluster-api", by: "2027-04-01", profileGrowth: ["store:2500", "dc:none"]},
       catalog,
       TODAY
     );

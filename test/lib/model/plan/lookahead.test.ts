@@ -33,7 +33,7 @@ describe("a region that gets a management cluster within the horizon", () => {
     [479, even, [1, 1, 0]], // 828 clusters, of which one manages two thirds
     [700, even, [1, 1, 1]], // 1,210 clusters, and two thirds are 807
     [800, {...inRegions(0.5, 0.3, 0.2), provider: "aws"}, [1, 1, 0]], // 1,382 clusters, in two halves
-    [1_200, {...inRegions(0.5, 0.3, 0.2), provider: "aws"}, [1, 1, 1]] // 2,074 clusters
+    [900, {...inRegions(0.34, 0.33, 0.33), provider: "aws"}, [1, 1, 1]] // 1,555 clusters, and two thirds are 1,037
   ])("gets it at the start, with %i clusters", (clusters, input, expected) => {
     const planned = forecast({...ofSize(clusters), ...input});
     expect(countByRegion(planned.current)).toEqual(expected);

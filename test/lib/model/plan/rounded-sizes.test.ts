@@ -26,7 +26,7 @@ test("Thanos Receive nodes are counted at the size of their instance type", () =
 test("a first order adds a controller node instead of moving to 256 GiB VMs", () => {
   const regions = [0.6, 0.4].map((share, index) => ({name: `r${index}`, share}));
   const fleet = {clusters: 2_181, machines: 26_172, regions, provider: "metal3", sizedFor: "first-order"} as const;
-  expect(findPool({...fleet, vmSizes}, "controllers")?.memoryGiB.plan).toBe(32);
+  expect(findPool({...fleet, vmSizes, lookahead: "first-period"}, "controllers")?.memoryGiB.plan).toBe(32);
 });
 
 test("Thanos Receive VMs do not double their vCPU to save one node", () => {

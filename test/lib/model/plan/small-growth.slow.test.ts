@@ -131,20 +131,21 @@ describe("plan() when the fleet grows slightly", () => {
 
   test("moves Prometheus off Rancher's server nodes at the cluster count that the plan predicted", () => {
     const fleet = {
-      clusters: 99,
+      clusters: 108,
       density: 25,
       platform: "rancher",
+      lookahead: "first-period",
       seriesEstimate: "openshift",
       centraliseMetrics: true
     } as const;
     expect(growsSlowly({...fleet, regions: evenly(["a", "b", "c"])}, "onprem")).toBe(false);
     // This fleet uses Rancher's largest deployment size.
-    expect(growsSlowly({...fleet, clusters: 400, density: 3}, "hetzner")).toBe(false);
+    expect(growsSlowly({...fleet, clusters: 428, density: 3}, "hetzner")).toBe(false);
   });
 
   test("warns about Rancher's next deployment size before it is needed", () => {
     const [before, after] = [300, 301].map((clusters) =>
-      plan({clusters, machines: clusters, platform: "rancher"}, catalogs.onprem)
+      plan({clusters, machines: clusters, platform: "rancher", lookahead: "first-period"}, catalogs.onprem)
     );
     expect(listNotices(before ?? expect.unreachable()).find(({code}) => code === "platform-next-size")?.message).toBe(
       "Rancher needs its next deployment size above 300 clusters or 3,000 machines per management cluster. That size has 3 nodes with 16 vCPU and 64 GiB RAM each, up from 8 vCPU and 32 GiB."

@@ -70,6 +70,7 @@ describe("workers", () => {
     ...LIGHT_NKP,
     clusters: 200,
     machines: 19_000,
+    measured: {controllerMemoryGiB: 3}, // Memory then sets the node count at both sizes.
     growthPercent: 0,
     controllerNodes: "shared",
     observabilityNodes: "shared"
@@ -92,7 +93,7 @@ describe("workers", () => {
       {
         ...fleet,
         vmSizes: priceSizes(percent),
-        overrides: {"rule/ladder-standard-nodes": 4, "rule/ladder-reduction": 1}
+        overrides: {...fleet.overrides, "rule/ladder-standard-nodes": 4, "rule/ladder-reduction": 1}
       },
       {mode: "grow", deployed: design, isDraft}
     );
@@ -115,14 +116,14 @@ test.each([7.5, 20])("a first order has dedicated observability nodes even if th
 
 test.each([
   [313, [0, 5, 17, 29]],
-  [312, [0, 12, 17, 29]]
+  [312, [0, 12, 16, 28]]
 ])("a fleet of %i clusters whose approved forecast is 334 has periods from months %j", (clusters, starts) => {
   const input = {clusters: 300, growthPercent: 20};
   const approved = {...input, ...approvePlan(forecastGrowth(input, onprem, "2026-12-29"))};
   // Seven months later, the forecast is 300 × 1.2^(7 / 12) = 334 clusters. The fleet may still have last month's
   // 329, and 5% of 334 fewer are 312.3. Eleven of the 12 workers have 77.7 cores, of which 27 are fixed, and a cluster
-  // takes 0.125. A smaller fleet reaches that capacity of 405 after
-  // ln(405 / 312) / ln(1.2) × 12 = 17 months, and its periods count from there.
+  // takes 0.127 with the standby controllers. A smaller fleet reaches that capacity of 399 after
+  // ln(399 / 312) / ln(1.2) × 12 = 16 months, and its periods count from there.
   const {periods} = forecastGrowth({...approved, clusters}, onprem, "2027-07-29");
   expect(periods.map(({start}) => start)).toEqual(starts);
 });

@@ -132,8 +132,9 @@ describe("a single-node management cluster", () => {
 
   test("has a disk for the volumes of both Prometheus replicas", () => {
     const fleet = {clusters: 842, machines: 10_104, provider: "gcp", platform: "cluster-api"} as const;
-    const [node] = plan({...fleet, managementTopology: "single-node"}, catalog).bill;
-    const worker = plan(fleet, catalog).bill.find(({role}) => role === "platform");
+    const retained = {...fleet, prometheusRetentionDays: 90}; // The volumes then exceed the smallest disk.
+    const [node] = plan({...retained, managementTopology: "single-node"}, catalog).bill;
+    const worker = plan(retained, catalog).bill.find(({role}) => role === "platform");
     // A worker has one replica's volume, and 40 GB for the system.
     expect(node?.storageGB.plan).toBe(40 + 2 * ((worker?.storageGB.plan ?? 0) - 40));
   });

@@ -20,7 +20,7 @@ const planSingleCluster = (input: ScenarioInput) => {
 
 describe("the management cluster load model", () => {
   test("matches a hand calculation for 500 clusters of 20 machines", () => {
-    const demand = planSingleCluster({clusters: 500, machines: 10_000});
+    const demand = planSingleCluster({clusters: 500, machines: 10_000, platform: "cluster-api"});
     expect(demand.objects.likely).toBe(49_500);
     expect(demand.customResources.likely).toBe(35_000);
     // The terms are the cluster's custom resources, its MachineDeployment's resources, and Secrets and similar
@@ -30,8 +30,15 @@ describe("the management cluster load model", () => {
     expect(demand.logicalMB.likely).toBeCloseTo(stored, 6);
     expect(demand.etcdCleanMB.likely).toBeCloseTo(12 + 1.2 * stored, 6);
     expect(demand.etcdDbMB.likely).toBeCloseTo(12 + 1.2 * (stored + 40 * 500 * 0.0057), 6);
-    expect(demand.capiSeries.likely).toBe(930_000);
+    // NKP has 400 series per cluster, and one for the certificate of each control plane machine.
+    expect(planSingleCluster({clusters: 500, machines: 10_000}).capiSeries.likely).toBe(500 * 400 + 1_500);
     expect([demand.controlPlaneMachines, demand.workers, demand.machineDeployments]).toEqual([1_500, 8_500, 500]);
+  });
+
+  test("doubles Prometheus's CPU, but not its memory, at half the scrape interval", () => {
+    const [fast, slow] = [30, 60].map((scrapeSeconds) => planSingleCluster({clusters: 300, scrapeSeconds}));
+    expect(fast?.prometheusCores.likely).toBeCloseTo(2 * Number(slow?.prometheusCores.likely), 9);
+    expect(fast?.prometheusMemoryGB).toEqual(slow?.prometheusMemoryGB);
   });
 
   test("has non-negative low <= likely <= high estimates that sum to the fleet totals", async () => {

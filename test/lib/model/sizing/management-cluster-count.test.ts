@@ -14,7 +14,7 @@ describe("the number of management clusters", () => {
     [{clusters: 1_041, machines: 52_050, provider: "gcp"}, 3],
     [{clusters: 2_400, machines: 60_000, provider: "metal3"}, 3]
   ])("depends on the machine count, not on the number of small custom resources: %j", (input, expected) => {
-    expect(countManagementClusters(input)).toBe(expected);
+    expect(countManagementClusters({...input, lookahead: "first-period"})).toBe(expected);
   });
 
   // A HyperShift management cluster has run 440 control planes. 20% headroom leaves 352.

@@ -8,12 +8,14 @@ import {parseScenarioFile} from "../../../../src/lib/inputs/scenario/file.js";
 import {parseScenarioQuery} from "../../../../src/lib/inputs/scenario/link.js";
 import {planInstalledNodes} from "../../../../src/lib/model/plan/existing-design.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {findPlannedPodLimit} from "../../../../src/lib/model/plan/pod-limit.js";
 import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {proposeHigherPodLimit} from "../../../../src/lib/notices/pod-limit.js";
 import {catalog, pricedCatalog} from "../../../support/library.js";
 import {readBomCsv} from "../../../support/tables.js";
 
 const hub = {clusters: 600, machines: 15_000, observabilityNodes: "own"} as const;
+const AT_110 = {overrides: {"rule/node-pods": 110}};
 const OFF = {"nkp-autoscaler": 0};
 const countNodes = (input: ScenarioInput, role = "platform") =>
   plan(input, catalog).bill.find((line) => line.role === role)?.nodes.plan;
@@ -46,7 +48,7 @@ describe("Cluster Autoscaler", () => {
 
   test("can be turned off", () => {
     expect(findAutoscaler({...hub, components: OFF})).toBeUndefined();
-    expect(countNodes({...hub, components: OFF})).toBeLessThan(countNodes(hub) ?? 0);
+    expect(countNodes({...hub, ...AT_110, components: OFF})).toBeLessThan(countNodes({...hub, ...AT_110}) ?? 0);
   });
 
   test.each([
@@ -74,8 +76,8 @@ describe("Cluster Autoscaler", () => {
 describe("pod slots", () => {
   // About 100 other pods join 600 autoscalers and 600 observers. Each node has 6 DaemonSet pods: 1,300 / 0.8 / 104 = 15.6.
   test("set the worker count, with headroom and a spare", () => {
-    expect(countNodes(hub)).toBe(16 + 1);
-    expect(listPoolViolations(hub)).toEqual([]);
+    expect(countNodes({...hub, ...AT_110})).toBe(16 + 1);
+    expect(listPoolViolations({...hub, ...AT_110})).toEqual([]);
   });
 
   test("follow a higher maxPods", () => {
@@ -83,12 +85,12 @@ describe("pod slots", () => {
   });
 
   test("survive the loss of a zone", () => {
-    expect(countNodes({...hub, survive: "zone"})).toBe(3 * 8);
+    expect(countNodes({...hub, ...AT_110, survive: "zone"})).toBe(3 * 8);
   });
 
   test("mark a chosen pool that has enough CPU and memory", () => {
     const input = {...hub, pools: ["platform=5:32x128"]};
-    expect(listPoolViolations(input)).toMatchObject([{resource: "pods", available: 110, isChosen: true}]);
+    expect(listPoolViolations(input)).toMatchObject([{resource: "pods", available: 250, isChosen: true}]);
     expect(countNodes(input)).toBe(5);
   });
 
@@ -100,7 +102,7 @@ describe("pod slots", () => {
   });
 
   test("are added when a chosen pool is enlarged", () => {
-    const {bill} = plan({...hub, pools: ["platform=5:32x128"]}, catalog, {enlargesChosenPools: true});
+    const {bill} = plan({...hub, ...AT_110, pools: ["platform=5:32x128"]}, catalog, {enlargesChosenPools: true});
     expect(bill.find(({role}) => role === "platform")?.nodes.plan).toBe(17);
   });
 
@@ -108,7 +110,9 @@ describe("pod slots", () => {
     const controlPlane = {controlPlanes: 3, controlPlaneVcpu: 16, controlPlaneGiB: 64};
     const ownNodes = {...controlPlane, workers: 4, workerVcpu: 64, workerGiB: 256};
     const installed = planInstalledNodes(plan({clusters: 600, ownNodes}, catalog));
-    expect(installed?.evaluation.violations.pools).toMatchObject([{role: "platform", resource: "pods"}]);
+    expect(installed?.evaluation.violations.pools).toMatchObject([
+      {role: "platform", resource: "pods", available: 110}
+    ]);
   });
 
   test.each(["flux", "argo-cd", "cluster-api", "rancher", "acm", "palette"] as const)("count on %s", (platform) => {
@@ -140,17 +144,54 @@ describe("the BOM's CSV", () => {
 });
 
 describe("250 pods per node", () => {
-  const edge = {clusters: 3_000, machines: 9_000};
+  const edge = {clusters: 3_000, machines: 9_000, ...AT_110};
   const hasNotice = (input: ScenarioInput) => listNotices(plan(input, catalog)).some(({code}) => code === "pod-limit");
 
-  test("NKP Starter needs nine workers for the pods of 300 clusters", () => {
-    // With small clusters, pods set the count: 660 / 0.8 / 105 = 7.9.
-    // The Machines that one workspace caches would otherwise set it.
-    expect(countNodes({platform: "nkp-starter", clusters: 300, machines: 1_200, pools: ["platform=8x32"]})).toBe(8 + 1);
-    expect(countNodes({platform: "nkp-starter", clusters: 300})).toBeGreaterThanOrEqual(9);
+  const findWorkers = (input: ScenarioInput) => {
+    const planned = plan(input, catalog);
+    const {nodes, vcpu, memoryGiB} = planned.bill.find(({role}) => role === "platform") ?? {};
+    return [nodes?.plan, vcpu?.plan, memoryGiB?.plan, findPlannedPodLimit(planned, catalog)];
+  };
+
+  test("is planned on larger workers if 110 would set their count", () => {
+    // 1,300 pods / 0.8 / (250 − 6 DaemonSet pods) = 6.7, plus a spare.
+    expect(findWorkers(hub)).toEqual([7 + 1, 16, 64, 250]);
+    expect(listPoolViolations(hub)).toEqual([]);
   });
 
-  test("is proposed if pod slots decide, and halves the workers", () => {
+  test.each([10, 120, 300])("is not needed for %i clusters, whose CPU sets the count", (clusters) => {
+    expect(findWorkers({clusters})).toEqual(findWorkers({clusters, ...AT_110}));
+    expect(findWorkers({clusters}).at(-1)).toBe(110);
+  });
+
+  test("is set if the workers need it only before they are full", () => {
+    // Today's 220 pods fit at 110 per node, but the nodes have the CPU for several times the clusters.
+    expect(findWorkers({clusters: 60, pools: ["platform=5:32x128"]})).toEqual([5, 32, 128, 250]);
+  });
+
+  test.each<ScenarioInput>([
+    {provider: "aws", platform: "flux", managedControlPlane: true},
+    {provider: "vsphere", platform: "rancher"}
+  ])("is not planned for %j, whose nodes the generated files do not configure", (settings) => {
+    const planned = plan({clusters: 400, components: {"nkp-autoscaler": 1}, ...settings}, catalog);
+    const slots = planned.evaluation.pools.filter(({resource}) => resource === "pods");
+    expect(new Set(slots.map(({available}) => available))).toEqual(new Set([110]));
+  });
+
+  test("is not planned for a link from 0.12.0", () => {
+    const {input} = parseScenarioQuery("?clusters=600&machines=15000&observability-nodes=own&v=19", catalog);
+    expect(findWorkers(input)).toEqual([17, 8, 32, 110]);
+  });
+
+  test("NKP Starter needs nine workers for the pods of 300 clusters at 110", () => {
+    const starter = {platform: "nkp-starter", clusters: 300, ...AT_110} as const;
+    // With small clusters, pods set the count: 660 / 0.8 / 105 = 7.9.
+    // The Machines that one workspace caches would otherwise set it.
+    expect(countNodes({...starter, machines: 1_200, pools: ["platform=8x32"]})).toBe(8 + 1);
+    expect(countNodes(starter)).toBeGreaterThanOrEqual(9);
+  });
+
+  test("is proposed if a limit of 110 decides, and halves the workers", () => {
     const change = proposeHigherPodLimit(plan(edge, catalog), catalog);
     expect(hasNotice(edge)).toBe(true);
     expect(change).toEqual({overrides: {"rule/node-pods": 250}});
@@ -167,8 +208,10 @@ describe("250 pods per node", () => {
   });
 });
 
-test("250 pods per node is a way to save", async () => {
+test("250 pods per node is a way to save for a plan with 110", async () => {
   const priced = await pricedCatalog("onprem");
-  const {savings} = runSteps(findWaysToSave(createFleet({clusters: 1_000, machines: 3_000}, priced, "2026-12-15")));
+  const {savings} = runSteps(
+    findWaysToSave(createFleet({clusters: 1_000, machines: 3_000, ...AT_110}, priced, "2026-12-15"))
+  );
   expect(savings.map(({changes}) => changes)).toContainEqual({overrides: {"rule/node-pods": 250}});
 });

@@ -56,7 +56,7 @@ describe("a plan from 0.11.0", () => {
   });
 
   test.each([{clusters: 10}, {...fleet, metricsFilter: "all"}])("gets no override for %j", (settings) => {
-    expect(read({schema: "headroom.scenario/2", ...settings}).overrides).toBeUndefined();
+    expect(read({schema: "headroom.scenario/2", provider: "vsphere", ...settings}).overrides).toBeUndefined();
   });
 });
 

@@ -59,7 +59,7 @@ describe("persistent volumes", () => {
   });
 
   test("of Prometheus do not grow with the workers that could run it", () => {
-    const fleet = {clusters: 450, prometheusRetentionDays: 90, observabilityNodes: "shared"} as const;
+    const fleet = {clusters: 450, prometheusRetentionDays: 365, observabilityNodes: "shared"} as const;
     const [few, many] = [9, 18].map((count) => findDisks({...fleet, pools: [`platform=${count}`]}, "platform"));
     expect(few?.volumesGB).toBeGreaterThan(1_000);
     expect(Math.abs(Number(many?.volumesGB) - Number(few?.volumesGB))).toBeLessThan(18);

@@ -103,7 +103,7 @@ describe("the control plane", () => {
 const baseSeries = 400 * 7_606;
 const podSeries = 400 * 19 * 30 * 22;
 const workloadSeries = baseSeries + 400 * 14 * (69 + 8 * 8) + podSeries;
-const objectSeries = 400 * (85 + 60 + 13 + 51 + 35 + 13) + 1_200 * (80 + 18) + 6_800 * (59 + 18);
+const objectSeries = 400 * (65 + 1 + 6 + 6) + 8_000 * 11;
 const series = workloadSeries + objectSeries + 50_000 + 5 * 1_000;
 
 describe("metrics ingestion", () => {
@@ -120,6 +120,10 @@ describe("metrics ingestion", () => {
     ["Memory of all ingesters", 4 * 70 + (2 * workloadSeries * 7.2) / 1_000],
     ["CPU of all ingesters", (peakSamples * 8.6) / 1e6],
     ["CPU of all routers", (peakSamples * 6.8) / 1e6],
+    // Every 180 s, the alerts read two copies of 400 series per node and 16 per pod, with 300 samples each.
+    ["CPU of the alert queriers", (2 * 8_000 * (400 + 30 * 16) * (30 + (300 * 62) / 1_000)) / 1e6 / 180],
+    // A namespace has 1,500 Machines, and the largest rule reads five series per pod.
+    ["Series that the largest rule reads", 2 * 1_500 * 30 * 5],
     ["Prometheus disk (all series)", ((series / 30) * (15 * 86_400 * 1.5 + 3 * 3_600 * (4.4 + 1.5))) / 1e9]
   ]);
 });
@@ -189,7 +193,7 @@ describe("the nodes of a pool", () => {
 
   test("have slots for 400 pods: 500 with headroom / (110 − 2 network pods) = 4.6, plus a spare", () => {
     const groups = [300, 100].map((podCount) => ({...pods("summed", 1, 1), podCount}));
-    const slots = countPodSlots(groups, false, 110, 400, context);
+    const slots = countPodSlots(groups, false, {perNode: 110}, 400, context);
     expect(slots?.requiredNodes).toBe(6);
   });
 });

@@ -1,9 +1,27 @@
 import {describe, expect, test} from "vitest";
+import {stringify} from "yaml";
 import {validateFlagsAndServiceAccounts} from "../../../../src/operations/config/check/check.js";
 import {newest, tables} from "../../../support/config-context.js";
 import {everyFile, fleetContextFor} from "../../../support/fleet-context.js";
 
 const check = (text: string, versions = {}) => validateFlagsAndServiceAccounts(text, {...newest, ...versions}, tables);
+
+/** Returns the Deployments with the flags that a patch script gives them, because the check reads no shell. */
+function toDeployments(script: string): string {
+  return script
+    .split(/^patch_manager /m)
+    .slice(1)
+    .map((call) => {
+      const [, name, container] = call.split(" ");
+      const args = call.match(/(?<=^ +)--\S+/gm) ?? [];
+      return stringify({
+        kind: "Deployment",
+        metadata: {name},
+        spec: {template: {spec: {containers: [{name: container, args}]}}}
+      });
+    })
+    .join("---\n");
+}
 
 describe("flag check: findings", () => {
   test("finds no invalid flags in the generated configuration", () => {
@@ -12,7 +30,11 @@ describe("flag check: findings", () => {
       const context = fleetContextFor(fleet, {capi: "v1.9"});
       let flags = 0;
       for (const {path, text, values} of everyFile(context)) {
-        const {findings, checked} = validateFlagsAndServiceAccounts(text, context.versions, tables);
+        const {findings, checked} = validateFlagsAndServiceAccounts(
+          path.endsWith("patch-controllers.sh") ? toDeployments(text) : text,
+          context.versions,
+          tables
+        );
         expect([path, findings.filter(({problem}) => problem !== "not-listed")]).toEqual([path, []]);
         flags += checked.reduce((sum, entry) => sum + entry.flags, 0);
         const isSet = values.some(({name, isDefault}) => name.startsWith("--") && !isDefault);

@@ -185,9 +185,7 @@ describe("controller manifests", () => {
     for (const provider of providers)
       for (const versions of allVersions(provider))
         for (const layout of ["single", "sharded"] as const) {
-          // Standby controllers do not fit on NKP's workers at this size.
-          const platform = provider === "nutanix" ? "cluster-api" : "auto";
-          const context = contextFor({...large, provider, layout, platform}, versions);
+          const context = contextFor({...large, provider, layout}, versions);
           const files = controllerFiles(context);
           const operator = parseAllDocuments(textOf(files, "operator/providers.yaml")).map((document) =>
             document.toJS()

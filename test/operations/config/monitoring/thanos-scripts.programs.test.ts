@@ -96,3 +96,22 @@ describe("object-store/create-endpoint.sh", () => {
     expect(fleet.calls(/: aws /)).toEqual([]);
   });
 });
+
+describe("object-store/grant-access.sh", () => {
+  const suffix = ".cluster-api-provider-aws.sigs.k8s.io";
+
+  test.each(["nodes", "control-plane", "Nodes"])("refuses the role %s, which workload clusters share", (role) => {
+    const fleet = createFleet();
+    expect(fleet.run(`object-store/grant-access.sh ${role}${suffix}`)).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining("share the role")
+    });
+    expect(fleet.calls(/put-role-policy/)).toEqual([]);
+  });
+
+  test("grants access to the management cluster's own role", () => {
+    const fleet = createFleet();
+    expect(fleet.run(`object-store/grant-access.sh nodes.management${suffix}`)).toMatchObject(success);
+    expect(fleet.calls(/put-role-policy --role-name nodes.management/)).toHaveLength(1);
+  });
+});

@@ -19,7 +19,7 @@ const splitKeys = (text: string) => text.split(/\s+/) as FieldKey[];
 const groups: ReadonlyMap<string, readonly FieldKey[]> = new Map(
   Object.entries({
     fleet: splitKeys(`clusters machines machinesPerCluster classes regions regionClusters regionMachines profileGrowth
-      environments controlPlaneMachines machineDeployments fleetColumns fleetCells fleetSheets fleetEncoding`),
+      environments controlPlaneMachines machineDeployments fleetReading`),
     growth: splitKeys(`mode to targetDate growthPercent by clustersPercent machinesPercent clustersNumber
       machinesNumber per milestones growthEvents`),
     provider: splitKeys("provider providerVersion capiVersion"),

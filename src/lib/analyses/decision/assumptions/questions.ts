@@ -15,6 +15,7 @@ import {findPodsPerMachine} from "../../../inputs/scenario/pods-per-machine.js";
 import {formatServerSpec, getServerSpec, MAX_SERVER_USD} from "../../../inputs/scenario/server-spec.js";
 import {chargebackRateIds, readOnPremPrice, usesExistingHosts} from "../../../model/cost/chargeback-rates.js";
 import {HYPERVISOR_LICENSE_PRICE_ID} from "../../../model/cost/licenses.js";
+import {describeSuspiciousPrice, describeSuspiciousServerPrice} from "../../../model/cost/price-table.js";
 import {findConfiguration, getParameterId, getServerModelCostParameter} from "../../../model/cost/server-models.js";
 
 /** What a question is asked about. */
@@ -37,6 +38,8 @@ export interface FactInput {
   readonly entered: number | undefined;
   /** The value that applies until the user enters one, or `undefined` if it is estimated. */
   readonly assumed: number | undefined;
+  /** A sentence without a final period, if the entered price looks like a mistake. */
+  readonly warning?: string | undefined;
   /** Returns the changes that enter a value into some settings, or that remove it. */
   readonly write: (value: number | undefined, settings: ScenarioInput) => ScenarioInput;
 }
@@ -81,7 +84,17 @@ function createSettingInput(
   return {label, unit, min, max, integer, entered, assumed, write: (number) => ({[key]: number})};
 }
 
-function createPriceInput(id: string, label: string, unit: string, {scenario, catalog}: QuestionContext): FactInput {
+/** @param example a price in USD that a plausible one is near */
+function createPriceInput(
+  id: string,
+  label: string,
+  unit: string,
+  {scenario, catalog}: QuestionContext,
+  example = 0
+): FactInput {
+  const {code, rate} = getDisplayCurrency(scenario);
+  const convert = (usd = 0) => Number((usd * rate).toPrecision(6));
+  const known = {what: label, where: "", usd: convert(example), unit: code};
   return {
     label,
     unit: `USD ${unit}`,
@@ -90,6 +103,7 @@ function createPriceInput(id: string, label: string, unit: string, {scenario, ca
     integer: false,
     entered: scenario.prices[id],
     assumed: readOnPremPrice(id, {prices: {}}, catalog.prices),
+    warning: describeSuspiciousPrice(known, convert(scenario.prices[id]), "the example of"),
     write(usd, {prices = {}}) {
       const {[id]: _, ...others} = prices;
       return {prices: usd === undefined ? others : {...others, [id]: usd}};
@@ -132,7 +146,7 @@ function priceExamples(input: FactInput, prices: readonly number[], context: Que
 function askForLicense(context: QuestionContext): Question {
   const isCommercial = ["nutanix", "vsphere"].includes(context.scenario.provider);
   const row = getRow(isCommercial ? "license" : "license/open-source", context);
-  const input = createPriceInput(HYPERVISOR_LICENSE_PRICE_ID, row.label, "per core per year", context);
+  const input = createPriceInput(HYPERVISOR_LICENSE_PRICE_ID, row.label, "per core per year", context, row.high ?? 0);
   return {
     row,
     label: row.label,
@@ -155,11 +169,11 @@ function askForChargeback(context: QuestionContext): Question {
     {id: chargebackRateIds.memory, per: "GiB of RAM", rowId: "chargeback"},
     {id: chargebackRateIds.disk, per: "GiB of disk", rowId: "chargeback/disk"},
     ...(hasBucket ? [{id: chargebackRateIds.object, per: "TB of objects", rowId: "chargeback/object"}] : [])
-  ].map(({id, per, rowId}) => ({
-    input: createPriceInput(id, `Monthly chargeback per ${per}`, `per ${per}`, context),
-    example: rowId ? roundPrice(getRow(rowId, context).high ?? 0, context) : undefined,
-    per
-  }));
+  ].map(({id, per, rowId}) => {
+    const example = rowId ? roundPrice(getRow(rowId, context).high ?? 0, context) : undefined;
+    const input = createPriceInput(id, `Monthly chargeback per ${per}`, `per ${per}`, context, example?.usd);
+    return {input, example, per};
+  });
 
   let changes: ScenarioInput = {prices: scenario.prices};
   for (const {input, example} of rates) if (example) changes = input.write(example.usd, changes);
@@ -196,9 +210,10 @@ function askForServerPrice(context: QuestionContext): Question {
       server: price === undefined && !name ? [] : [formatServerSpec({...parts, name, usd: price})]
     })
   };
-  const input = {...createPriceInput(priceId, label, `for ${size}`, context), assumed: usd, ...quote};
-
   const currency = getDisplayCurrency(scenario);
+  const price = {...createPriceInput(priceId, label, `for ${size}`, context), assumed: usd, ...quote};
+  const input = {...price, warning: book && describeSuspiciousServerPrice(label, price.entered, book, currency)};
+
   return {
     row,
     label,

@@ -118,6 +118,9 @@ export const formatRequirementValue = (id: NumericRequirementId, value: number):
 export const hasRequirements = (scenario: Pick<Scenario, RequirementId>): boolean =>
   requirementIds.some((id) => scenario[id] !== "none");
 
+/** Lists the months that the TCO and a budget cover. The forecast's last month only marks the end of the horizon. */
+const listPaidMonths = ({months}: GrowthForecast) => (months.length > 1 ? months.slice(0, -1) : months);
+
 /** Lists today's plan and the peak of each period. A design that passes them passes every month. */
 export function listPeaks(forecast: GrowthForecast): CheckedMonth[] {
   const {current, periods, months} = forecast;
@@ -126,7 +129,7 @@ export function listPeaks(forecast: GrowthForecast): CheckedMonth[] {
     isPeak: true,
     fleet: findLastCoveredMonth(forecast, period.start).fleet,
     cost: greatest(
-      months.filter((month) => month.period === period),
+      listPaidMonths(forecast).filter((month) => month.period === period),
       ({cost}) => cost?.plan ?? 0
     )?.cost
   }));
@@ -147,11 +150,11 @@ export function findForecastMisses(forecast: GrowthForecast): RequirementMiss[] 
   const total = checkTotalBudget(forecast);
   if (misses.every(({month}) => month === 0)) return [...misses, ...total];
 
+  const paid = listPaidMonths(forecast);
+  const getCost = (month = 0) => (paid[month] ?? paid.at(-1))?.cost;
   const everyMonth = [
-    ...peaks.map((peak, index) =>
-      index ? {...peak, isPeak: false, cost: months[peak.fleet?.month ?? 0]?.cost} : peak
-    ),
-    ...months.slice(1)
+    ...peaks.map((peak, index) => (index ? {...peak, isPeak: false, cost: getCost(peak.fleet?.month)} : peak)),
+    ...months.slice(1).map(({fleet, plan}) => ({fleet, plan, cost: getCost(fleet.month)}))
   ];
   const inOrder = sort(everyMonth, ({fleet}) => fleet?.month);
   return [...findRequirementMisses(inOrder, catalog), ...total];

@@ -4,7 +4,7 @@ import {max, sum} from "d3-array";
 import {formatMessage} from "../../../inputs/catalog/messages.js";
 import {getProviderPriceBookId} from "../../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
-import {getRegionProvider} from "../../../inputs/scenario/region-providers.js";
+import {getRegionPriceBookId, getRegionProvider} from "../../../inputs/scenario/region-providers.js";
 import {listRegionsAcrossEnvironments} from "../../../model/placement/placement.js";
 import type {Plan} from "../../../model/plan/plan.js";
 import {listNetworkRows} from "../../bom/network.js";
@@ -12,9 +12,9 @@ import {listNetworkRows} from "../../bom/network.js";
 /** Less than this does not change which link a data center needs. */
 const MIN_REPORTED_MBPS = 10;
 
-/** Returns the peak Mbit/s of all links between regions together. */
+/** Returns the peak Mbit/s of all links that leave a site together. */
 export function sumWanMbps(plan: Plan, catalog: Catalog): number {
-  if (plan.scenario.regions.length < 2) return 0;
+  if (plan.scenario.regions.length < 2 && plan.scenario.priceBook === "onprem") return 0;
   return sum(listNetworkRows(plan, catalog), ({kind, peakMbps}) => (kind === "regions" ? peakMbps : 0));
 }
 
@@ -22,7 +22,8 @@ export function sumWanMbps(plan: Plan, catalog: Catalog): number {
 export function findUnpricedWanMbps(plan: Plan, catalog: Catalog): number {
   const remote = listRegionsAcrossEnvironments(plan.management).filter(
     ({name, managedFrom}) =>
-      name !== managedFrom && getProviderPriceBookId(getRegionProvider(name, plan.scenario)) === "onprem"
+      getProviderPriceBookId(getRegionProvider(name, plan.scenario)) === "onprem" &&
+      (name !== managedFrom || getRegionPriceBookId(name, plan.scenario) !== "onprem")
   );
   if (!remote.length || plan.scenario.wanPrice !== "none") return 0;
 

@@ -12,12 +12,13 @@ import {
   getOwnedHardware,
   hasRunningPools
 } from "../../../inputs/scenario/approval.js";
+import {listCustomVmSizes} from "../../../inputs/scenario/vm-sizes.js";
 import {listOwnedServers} from "../../../model/cost/owned-servers.js";
 import {computeDeliveryDate} from "../../../model/fleet/projection.js";
 import {getPlanOrigin} from "../../../model/plan/origin.js";
 import type {Plan} from "../../../model/plan/plan.js";
 import {countLicenses} from "../../bom/license-counts.js";
-import {type FirstOrder, listPurchases} from "../../bom/purchases.js";
+import {type FirstOrder, listPurchases, type Purchase} from "../../bom/purchases.js";
 import type {GrowthForecast} from "../forecast.js";
 import {roundToNearestCent} from "../prepayments.js";
 import {locateInCloud} from "./cloud-resources.js";
@@ -67,6 +68,46 @@ export const listPendingOrders = memoize((ledger: Ledger): PendingOrder[] => {
 });
 
 export const listPendingItems = (ledger: Ledger): OrderItem[] => listPendingOrders(ledger).flatMap(({items}) => items);
+
+export type License = Pick<ApprovedItem, "name" | "specification" | "unit" | "quantity">;
+
+/**
+ * Lists the platform licenses of an approved order. An approval from before 0.6.0 records none. If it is the first, it
+ * bought all that the user has.
+ */
+export function listApprovedPlatformLicenses(order: PendingOrder, purchases: readonly Purchase[]): readonly License[] {
+  const isOwned = ({kind, owned}: Purchase) =>
+    owned > 0 && (kind === "management-license" || kind === "workload-license");
+  const owned = order.isFirst ? purchases.filter(isOwned) : [];
+  return order.licenses ?? owned.map((license) => ({...license, quantity: license.owned}));
+}
+
+/**
+ * Lists the approved items with what their vendors charge, as the purchase list does. That includes the management
+ * plane's priced licenses, and excludes running costs such as power, which nobody orders.
+ */
+export function listApprovedCharges(ledger: Ledger): OrderItem[] {
+  return listPendingOrders(ledger).flatMap((order) => {
+    const purchases = listPurchases(ledger.plan, getPlanOrigin(ledger.current).catalog);
+    const {date, start, delivery, items} = order;
+    const licenses = listApprovedPlatformLicenses(order, purchases).flatMap(({name, specification, unit, quantity}) => {
+      const {kind, unitPrice} = purchases.find((other) => other.name === name && other.unit === unit) ?? {};
+      if (kind !== "management-license" || !unitPrice) return [];
+
+      const monthly = roundToNearestCent((unitPrice * quantity) / MONTHS_PER_YEAR);
+      const license = {name, specification, unit, quantity, region: "", total: undefined, upfront: 0, monthly};
+      const dated = addDates({...license, kind: "license"}, 0, {...ledger.growth, start, today: date});
+      return {...dated, approval: {date, delivery}};
+    });
+    return [...items.map((item) => (isBilledMonthly(item, ledger) ? item : {...item, monthly: 0})), ...licenses];
+  });
+}
+
+/** On premises, only licenses and VMs from the user's list of sizes are. Other monthly amounts are running costs. */
+function isBilledMonthly({kind, cloudRegion}: OrderItem, {growth}: Ledger): boolean {
+  if (cloudRegion !== undefined || kind === "license") return true;
+  return kind !== "server" && kind !== "drives" && listCustomVmSizes(growth.scenario.vmSizes).length > 0;
+}
 
 /** Returns whether an item is a product. An item from before 0.6.0 has no node pool, and a shorter specification. */
 export function isItemOf(item: Product, product: Product): boolean {

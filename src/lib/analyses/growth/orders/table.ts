@@ -25,7 +25,7 @@ import {
 } from "./item.js";
 import {addDates, listHoldings, waitForServers} from "./ledger.js";
 import {listLicenseHoldings} from "./licenses.js";
-import {isItemOf, listPendingItems} from "./pending.js";
+import {isItemOf, listApprovedCharges, listPendingItems} from "./pending.js";
 import {listLotHoldings} from "./prepaid-items.js";
 import {type Ledger, listHeld, listOrders} from "./schedule.js";
 
@@ -242,6 +242,5 @@ export function buildOrderSchedule(ledger: Ledger): OrderItem[] {
     listedUsd += sum(rest, (item) => item.monthly);
     return sort([...items, ...rest], ({month}) => month);
   });
-  const pending = listPendingItems(ledger);
-  return [...pending, ...waitForServers(planned, pending)];
+  return [...listApprovedCharges(ledger), ...waitForServers(planned, listPendingItems(ledger))];
 }

@@ -21,7 +21,7 @@ export interface TableRow extends FleetRow {
 export type FleetSettings = Totals & Pick<Scenario, "classes" | "regions" | "regionClusters" | "regionMachines">;
 
 /** The settings that only the fleet table edits on the site. */
-export const fleetTableKeys: readonly FieldKey[] = ["classes", "profileGrowth", "regionMachines", "fleetColumns"];
+export const fleetTableKeys: readonly FieldKey[] = ["classes", "profileGrowth", "regionMachines", "fleetReading"];
 
 /** Returns the rows of a scenario's fleet table. Machines per region become a row in each region. */
 export function listTableRows(scenario: FleetSettings & Partial<Pick<Scenario, "profileGrowth">>): TableRow[] {

@@ -25,6 +25,7 @@ export const entryLabelsBySetting = {
     "argo-cd": "Argo CD",
     flux: "Flux",
     fleet: "Rancher Fleet",
+    nkp: "NKP",
     ocm: "Open Cluster Management",
     own: "Custom operators"
   },
@@ -43,7 +44,10 @@ export const entryLabelsBySetting = {
     controlPlaneGiB: "Control plane RAM (GiB)",
     workerGiB: "Worker RAM (GiB)",
     etcdQuotaGiB: "etcd quota (GiB)",
-    workloadClusters: "Workload clusters"
+    workloadClusters: "Workload clusters",
+    etcdDbMB: "Measured etcd database (MB)",
+    etcdGrowthMB: "Measured etcd growth (MB per month)",
+    snapshotYear: "Time of the measurement (year)"
   },
   measured: Object.fromEntries(
     metricKeysMeasurableWithoutPrometheus.map((name) => [name, predictedLoadMetricDefinitions[name].label])

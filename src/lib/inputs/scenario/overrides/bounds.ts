@@ -66,6 +66,8 @@ const specialBounds: Readonly<Record<string, Partial<OverrideBounds>>> = {
   "component/ocm/coresPerObject": {max: UNSCALED_MAX},
   "component/ocm/memoryGiBPerObject": {max: UNSCALED_MAX},
   "constant/thanos-store-caches": {max: 225_000},
+  "io/etcd-write-amplification": {min: 0.03},
+  "rule/etcd-ios-per-write": {max: 400},
   "rule/receive-cloud-series": {max: 50_000_000},
   "tested/machine": {min: 200}
 };
@@ -78,11 +80,13 @@ const COUNT_UNIT =
  * they must be positive.
  */
 const ADDITIVE_ID =
-  /^(?:component|cache|series|operator)\/|^rule\/nat-gateways|\/(?:routers|balancers|volumes|surgePercent)$/;
+  /^(?:component|cache|series|operator|writes)\/|^rule\/nat-gateways|\/(?:routers|balancers|volumes|surgePercent)$/;
 
 /** Returns the range of a parameter, and whether its value must be a whole number. */
 export function getOverrideBounds({id, unit, defaultValue, lowEstimate}: ParameterFacts): OverrideBounds {
   if (unit === "bits") return {min: 1, max: 30, integer: true};
+  // A custom kube-state-metrics configuration can export many more series than the generated one.
+  if (id.startsWith("series/")) return {min: 0, max: UNSCALED_MAX, integer: true};
 
   const integer = COUNT_UNIT.test(unit) && Number.isInteger(defaultValue);
   const isPercentage = unit.startsWith("%");

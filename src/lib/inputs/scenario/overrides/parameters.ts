@@ -34,7 +34,7 @@ const overridableTables = {
   rolloutConstants: table("rollout", "rollout/constants.csv", "likely"),
   layoutConstants: table("layout", "layouts/constants.csv", "likely"),
   objectKinds: table("object", "demand/object-kinds.csv", "count bytes"),
-  seriesPerObject: table("series", "demand/series-per-object.csv", "series"),
+  seriesPerObject: table("series", "demand/series-per-object.csv", "exported"),
   diskWrites: table("disk", "demand/disk-writes.csv", "bytes times kBPerWrite iopsAtLeast writeMs"),
   ioParameters: table("io", "demand/io.csv", "value"),
   tenants: table("operator", "demand/tenants.csv", "meanKB crds watchers writesPerObjectHour writesPerClusterHour"),
@@ -50,6 +50,7 @@ const overridableTables = {
     "cores memoryGiB storageGB coresPerCluster memoryGiBPerCluster coresPerObject memoryGiBPerObject memoryGiBPerMachine"
   ),
   componentPods: table("pods", "platform/pods.csv", "pods podsPerCluster"),
+  platformWrites: table("writes", "platform/writes.csv", "writesPerSecond writesPerClusterHour"),
   watchers: table("cache", "platform/watchers.csv", "likely"),
   makerSizes: table("vendor-size", "platform/sizes.csv", "vcpu memoryGiB storageGB"),
   platformUse: table("platform-usage", "platform/use.csv", "cores memoryGiB etcdDbMB"),
