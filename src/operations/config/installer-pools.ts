@@ -14,8 +14,9 @@ import {
   needsManualInstall,
   toKubernetesSlug
 } from "./context.js";
+import {coversRegion} from "./folder-scope.js";
 import {splitCommonAndThanosNodePools} from "./management-overlays.js";
-import {listNodePools, type NodePool} from "./node-pools.js";
+import {listFleetControllerPools, listNodePools, type NodePool} from "./node-pools.js";
 import {findLargerPodNetwork, findMaxPods} from "./pod-limit.js";
 
 /** Returns one pool per BOM line that the installer builds. `nkp create nodepool nutanix` has no flag for taints. */
@@ -84,6 +85,14 @@ export function formatInstallerThanosPools(context: ConfigGenerationInputs): str
     ...pools.map((pool) => `  node_pools+=(${formatAddedPool(pool)})`),
     "fi"
   ]);
+}
+
+/** Returns the size flags that make cluster.sh create the fleet controller, or none if the directory has no such cluster. */
+export function listFleetControllerFlags(context: ConfigGenerationInputs): string[] {
+  if (!findPlatformInstaller(context) || needsManualInstall(context)) return [];
+  return listFleetControllerPools(context)
+    .filter(({region}) => coversRegion(region, context.plan))
+    .map((pool) => formatSizeFlags(pool.role === "fleet-control-plane" ? "--control-plane-" : "--worker-", pool));
 }
 
 function formatSizeFlags(prefix: string, {count, vcpu, memoryGiB, rootDisk}: NodePool): string {

@@ -26,9 +26,9 @@ function install(input: ScenarioInput): FleetFolder {
   return fleet;
 }
 
-function readRequestedPools(fleet: FleetFolder): {vms: number; vcpu: number; memoryGiB: number}[] {
+function readRequestedPools(fleet: FleetFolder, call = /nkp create/): {vms: number; vcpu: number; memoryGiB: number}[] {
   const sizes = fleet
-    .calls(/nkp create/)
+    .calls(call)
     .join("\n")
     .matchAll(/replicas (\d+) \S+vcpus (\d+) \S+memory (\d+)/g);
   return [...sizes].map(([, vms, vcpu, memory]) => ({vms: Number(vms), vcpu: Number(vcpu), memoryGiB: Number(memory)}));
@@ -89,10 +89,29 @@ describe("up.sh for NKP", () => {
     expect(readFileSync(join(folder, "management/etcd-snapshot.yaml"), "utf8")).toContain("https://127.0.0.1:2379");
   });
 
+  test("is followed by a README command that creates the fleet controller on the BOM", () => {
+    const input = {clusters: 15, fleetController: true};
+    const fleet = install(input);
+    const readme = readFileSync(join(fleet.folder, "README.md"), "utf8");
+    const [command = "false"] = /^\.\/cluster\.sh fleet-controller[^`]+/m.exec(readme) ?? [];
+    const addresses = {CONTROL_PLANE_ENDPOINT_HOST: "10.0.0.10", LOAD_BALANCER_RANGE: "10.0.0.20-10.0.0.29"};
+    const {status, stderr} = fleet.run(command, addresses);
+    expect(status, stderr).toBe(0);
+
+    const requested = readRequestedPools(fleet, /nkp create cluster nutanix --cluster-name fleet-controller/);
+    const {lines} = buildBom(pricedContextFor(input).plan, {currency: USD});
+    expect(requested).toHaveLength(2);
+    expect(sumBomLines(lines.filter(({tier}) => tier === "fleet"))).toMatchObject({
+      vms: sum(requested, ({vms}) => vms),
+      vcpu: sum(requested, ({vms, vcpu}) => vms * vcpu),
+      memoryGiB: sum(requested, ({vms, memoryGiB}) => vms * memoryGiB)
+    });
+  });
+
   test("comes with a warning that names the tiers it does not build", () => {
     const findWarning = (input: ScenarioInput) =>
       listConfigNotices(pricedContextFor(input)).find(({code}) => code === "installer-omits-tiers")?.message;
-    expect(findWarning(initialExampleScenario)).toContain(": Dedicated etcd, Fleet controller.");
+    expect(findWarning(initialExampleScenario)).toContain(": Dedicated etcd.");
     expect(findWarning({clusters: 15, etcdNodes: "own", platform: "nkp-starter"})).toContain(": Dedicated etcd.");
     expect(findWarning({...initialExampleScenario, platform: "argo-cd"})).toBeUndefined();
     expect(findWarning({clusters: 15})).toBeUndefined();

@@ -4,8 +4,8 @@ import type {Scenario} from "../../inputs/scenario/fields.js";
 import {type BomTierId, bomTiers} from "../../inputs/tiers/registry.js";
 import {resolvePlatformId} from "../../model/demand/platform.js";
 
-/** The installer creates one cluster with stacked etcd. It creates no fleet cluster. */
-const TIERS_NOT_BUILT_BY_NKP: readonly BomTierId[] = ["etcd", "fleet"];
+/** The installer always runs etcd on the control plane. */
+const TIERS_NOT_BUILT_BY_NKP: readonly BomTierId[] = ["etcd"];
 
 /** Returns whether the scenario's platform is NKP and its installer cannot build the tier. */
 export function isOmittedByNkpInstaller(tier: BomTierId, scenario: Scenario): boolean {
