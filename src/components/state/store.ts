@@ -12,21 +12,15 @@ import {type ScenarioInput, scenarioFields} from "../../lib/inputs/scenario/fiel
 import type {ScenarioChanges} from "../../lib/inputs/scenario/forms/form.js";
 import {formatScenarioQuery} from "../../lib/inputs/scenario/link.js";
 import type {OverridableScenarioEntry} from "../../lib/inputs/scenario/overrides/targets.js";
-import {findOverrideProblem} from "../../lib/inputs/scenario/overrides/validate.js";
 import {validateFieldValue} from "../../lib/inputs/scenario/parse.js";
-import {dropPodsOverride, PODS_OVERRIDE_ID} from "../../lib/inputs/scenario/pods-per-machine.js";
+import {PODS_OVERRIDE_ID} from "../../lib/inputs/scenario/pods-per-machine.js";
 import {needsGazetteer, needsLookup} from "../../lib/inputs/scenario/region-places.js";
 import {keepPlaces} from "../../lib/inputs/scenario/rename-regions.js";
-import {findResult, omitResult} from "../../lib/inputs/scenario/saved-result.js";
 import {type ScaleTierPreset, scaleTierPresets} from "../../lib/inputs/scenario/scale-tiers.js";
-import {
-  completeScenario,
-  findConflictBetweenScenarioFields,
-  omitFieldsWithNoEffect
-} from "../../lib/inputs/scenario/scenario.js";
+import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
 import {endsSharing} from "../../lib/inputs/scenario/shared-failover.js";
-import {followProfiles} from "../../lib/model/fleet/growth-target.js";
 import {keepPlacement} from "../../lib/model/plan/saved-counts.js";
+import {type CheckedEdit, checkEdit, mergeChanges} from "./edit-rules.js";
 import type {ControlChoice, KeptValues} from "./kept-values.js";
 import {findKeptValues, keepValues} from "./kept-values.js";
 import type {Locator} from "./locator.js";
@@ -437,54 +431,12 @@ export class ScenarioStore {
     return {value, baseline: this.#differ(checked.input, value) ? checked.input : value};
   }
 
-  /** Applies changes to a copy of the scenario. Cluster profiles follow the fleet's size and its growth target. */
   #merge(changes: ScenarioChanges, current = this.value): ScenarioChanges {
-    // One provider's version would otherwise pass as a newer release of another.
-    const isNewProvider =
-      changes.provider && changes.provider !== (current.provider ?? scenarioFields.provider.default);
-    const next = {
-      ...current,
-      ...(isNewProvider && {providerVersion: undefined}),
-      ...("podsPerMachine" in changes && dropPodsOverride(current)),
-      ...this.#mix.resize(current, changes)
-    };
-    const edited = next as ScenarioInput;
-    if (
-      !("placement" in changes) &&
-      endsSharing(current, edited) &&
-      !listNewNames(current, edited, this.catalog).length
-    )
-      next.placement = undefined;
-    if (!next.profileGrowth?.length) return next;
-
-    const {catalog} = this;
-    if (typeof changes.to === "number" && !("profileGrowth" in changes))
-      return {...next, ...this.#mix.retarget(current, changes.to)};
-
-    const after = completeScenario(this.#check(next).input, catalog);
-    const to = followProfiles(completeScenario(current, catalog), after, getTodayIsoDate());
-    return to === undefined ? next : {...next, to};
+    return mergeChanges(changes, current, this.#mix, (next) => this.#check(next).input, this.catalog);
   }
 
-  /** Drops the settings that no longer apply, such as rules for a removed region or a saved count, and validates the rest. */
-  #check(next: ScenarioChanges): {input: ScenarioInput; problem: string} {
-    const defined = Object.entries(next).filter(([, value]) => value !== undefined);
-    const settings = omitFieldsWithNoEffect(Object.fromEntries(defined) as ScenarioInput);
-    const {input: located = settings, problem: unknownCity} = this.#locator?.locate(settings) ?? {};
-    const input = findResult(located, this.catalog) ? located : omitResult(located);
-    if (unknownCity)
-      return {input, problem: `${scenarioFields.regionLocations.label} ${unknownCity.replace(/(?<!\?)$/, ".")}`};
-
-    const invalidOverride = findOverrideProblem(input, this.catalog);
-    if (invalidOverride) {
-      const {field, message} = invalidOverride;
-      return {input, problem: `${field === "overrides" ? "Override" : "Component"} ${message}.`};
-    }
-
-    const problem = findConflictBetweenScenarioFields(input);
-    if (problem?.field === "machines" && next.machines === this.value.machines)
-      return this.#check({...next, machines: undefined});
-    return {input, problem: problem ? `${scenarioFields[problem.field].label} ${problem.message}.` : ""};
+  #check(next: ScenarioChanges): CheckedEdit {
+    return checkEdit(next, this.value, this.#locator, this.catalog);
   }
 
   #differ(a: ScenarioInput, b: ScenarioInput): boolean {
