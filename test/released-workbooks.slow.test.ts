@@ -57,7 +57,8 @@ const describeColumn = (tco: string, isSelected?: boolean): string => (isSelecte
 
 /**
  * Corrected results apply to stored plans too. Prometheus now has fewer series and controllers have a standby, which
- * changes the workers or the disks of these columns. Every other column has its recorded TCO.
+ * changes the workers or the disks of these columns. The first now fits four servers with 128 GiB instead of 192 GiB,
+ * which cost 4 × $2,240 and about $35/month less. Every other column has its recorded TCO.
  */
 const correctedTcos: Readonly<Record<string, string>> = {
   "$65,791": "$55,574",
