@@ -2,7 +2,7 @@
 
 import type {Advice, Option, OptionList} from "../analyses/designs/options/rows.js";
 import type {FailureSummary} from "../analyses/failure/largest.js";
-import {type Currency, convertDollarAmountsInText, formatCurrencyAmount} from "../common/text/currency.js";
+import {type Currency, convertDollarAmountsInText} from "../common/text/currency.js";
 import {formatNumber, roundToThreeDigits} from "../common/text/format.js";
 
 /** Returns whether a row shows a TCO. A layout that stops working is no saving, unless it is the plan on screen. */
@@ -27,12 +27,6 @@ export const roundWan = (mbps: number): number => Math.round(mbps < 10 ? Math.ce
 
 /** Formats a bandwidth, such as "1,200 Mbit/s". */
 export const formatWan = (mbps: number): string => (mbps ? `${formatNumber(roundWan(mbps))} Mbit/s` : "None");
-
-/** Formats the difference between two amounts in USD as they are displayed, such as "+€1,099". It is "" for none. */
-export function formatTcoChange(usd: number, currentUsd: number, currency: Currency): string {
-  const change = Math.round(usd * currency.rate) - Math.round(currentUsd * currency.rate);
-  return change ? `${change > 0 ? "+" : ""}${formatCurrencyAmount(change, currency)}` : "";
-}
 
 /** The costs of a layout, in whole units of the display currency. */
 export interface LayoutAmounts {

@@ -2,14 +2,14 @@
 
 import {sum} from "d3-array";
 import {createExactLowPlanHigh, type LowPlanHigh} from "../../common/engine/estimates.js";
-import {formatNumber, formatPercent, formatUsd} from "../../common/text/format.js";
+import {formatNumber, formatUsd} from "../../common/text/format.js";
 import {formatTruncatedList} from "../../common/text/message-template.js";
 import {cloudCommitmentTermLabels} from "../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {bomLineRoleIds} from "../../inputs/catalog/vocabulary.js";
 import {scenarioFields} from "../../inputs/scenario/fields.js";
 import {getOptionLabel} from "../../inputs/scenario/link.js";
-import type {HardwareResourceName, Notice} from "../../model/base/bill.js";
+import type {HardwareResourceName} from "../../model/base/bill.js";
 import {hardwareResourceNames} from "../../model/base/bill.js";
 import {FLEET_WIDE_COST_GROUP_ID, type PlanCostBreakdown} from "../../model/cost/cost.js";
 import {fleetWideCostCategories} from "../../model/cost/pricing.js";
@@ -19,9 +19,7 @@ import type {BomPlan} from "../../model/plan/bom-plan.js";
 import {getPurchasedServerCount} from "../../model/plan/hardware.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {sumBomForComponentRole} from "../../model/plan/roll-up.js";
-import {formatPriceDateRange} from "../../notices/cost-notices.js";
 import {listPurchaseRegions} from "../../notices/headline.js";
-import {createNotice} from "../../notices/notice.js";
 import type {LedgerSummary} from "../designs/assessment/ledger-summary.js";
 import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
 import {failureScopes} from "../failure/losses.js";
@@ -292,36 +290,6 @@ export function formatComparisonMetricLabel(
 /** Formats a metric's value: "$1,234" for costs and "1,234" for everything else. */
 export function formatComparisonMetricValue(figure: PlanComparisonMetricKey, value: number): string {
   return isUsd(figure) ? formatUsd(value) : formatNumber(value);
-}
-
-/**
- * Formats a change with its sign and as a percentage of the baseline: "+12 (+4%)". Returns "" if there is no change.
- */
-export function formatDeltaWithPercent(
-  delta: number,
-  base: number,
-  write: (value: number) => string = formatNumber
-): string {
-  if (write(Math.abs(delta)) === write(0)) return "";
-  const sign = delta > 0 ? "+" : "−";
-  const share = base > 0 ? ` (${sign}${formatPercent(Math.abs(delta) / base)})` : "";
-  return `${sign}${write(Math.abs(delta))}${share}`;
-}
-
-/**
- * Returns a warning if the plans use different price books or price book versions, or else `undefined`. Their costs may
- * then differ only because the prices do.
- */
-export function findPriceBookMismatchWarning(
-  compared: readonly NamedPlanToCompare[],
-  catalog: Catalog
-): Notice | undefined {
-  const priced = compared.flatMap(({name, plan: {cost}}) => (cost ? {name, cost} : []));
-  if (new Set(priced.map(({cost}) => `${bookName(cost)} ${cost.bookVersion}`)).size < 2) return undefined;
-  const books = priced
-    .map(({name, cost}) => `${name}: ${bookName(cost)}, ${formatPriceDateRange(cost.lines)}`)
-    .join("; ");
-  return createNotice(catalog, "mixed-dates/plans", {books});
 }
 
 const bookName = ({ownBook, priceBook, priceBooks = [priceBook]}: PlanCostBreakdown) =>

@@ -208,12 +208,6 @@ export function nameNonCashCost({
   return depreciation - earlierPurchases < 1 ? remaining : `host depreciation and ${remaining}`;
 }
 
-/** Returns `nameNonCashCost()` without the assets, for a caption. */
-export function abbreviateNonCashCost({depreciation, earlierPurchases = 0}: ForecastCostTotals): string {
-  if (!earlierPurchases) return "depreciation";
-  return depreciation - earlierPurchases < 1 ? "remaining value" : "non-cash costs";
-}
-
 /**
  * One row of the cost summary, such as the upfront cost or the TCO, in whole USD. Each note consists of full sentences.
  */

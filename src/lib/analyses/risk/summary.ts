@@ -51,9 +51,6 @@ export function computeValueProbabilities(values: ArrayLike<number> & Iterable<n
 /** The range from the 10th to the 90th percentile of a simulated result. */
 export type P10P90Interval = Pick<Summary, "p10" | "p90">;
 
-/** The 10th, 50th and 90th percentiles of a simulated result. */
-export type P10P50P90 = Pick<Summary, "p10" | "p50" | "p90">;
-
 /** Rounds a simulated value to three significant digits, which is all the precision that the simulation has. */
 export const roundSimulatedValue = (value: number): number => Number(value.toPrecision(3));
 

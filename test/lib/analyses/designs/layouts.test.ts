@@ -1,7 +1,7 @@
+import {greatest} from "d3-array";
 import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {comparedManagementLayoutIds, planAllLayouts} from "../../../../src/lib/analyses/designs/candidates/layouts.js";
-import {findLargestBlastRadius} from "../../../../src/lib/analyses/failure/messages.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {validateScenario} from "../../../../src/lib/inputs/scenario/file.js";
 import {findClusterctlRateLimit} from "../../../../src/lib/model/placement/recovery-time.js";
@@ -11,6 +11,12 @@ import {tries} from "../../../support/tries.js";
 import {multiRegionScenario, numberedRegions} from "./fleets.js";
 
 const listOptions = (input: ScenarioInput) => planAllLayouts(input, catalog);
+type Loss = ReturnType<typeof listOptions>[number]["losses"][number];
+const findLargestBlastRadius = (losses: readonly Loss[], scope: Loss["scope"]) =>
+  greatest(
+    losses.filter((loss) => loss.scope === scope),
+    ({clusterShare}) => clusterShare
+  ) as Loss;
 const table = (input: ScenarioInput) =>
   listOptions(input).map(({id, plan, losses}) => [
     id,

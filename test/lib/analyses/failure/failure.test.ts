@@ -5,8 +5,7 @@ import {analyzeZoneClusterAndRegionOutages as failureOf} from "../../../../src/l
 import {
   describeFailureTolerance,
   explainMissingNPlusOneRedundancy,
-  findWorstFailure,
-  formatFailureSummary
+  findWorstFailure
 } from "../../../../src/lib/analyses/failure/messages.js";
 import {findPrice} from "../../../../src/lib/inputs/catalog/regional-prices.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
@@ -252,28 +251,22 @@ describe("failure analysis", () => {
     expect(describeFailureTolerance(large, catalog)).toContain(
       `a management cluster fails, the remaining management clusters would be overloaded: ${row.exceeds.join(", and ")}`
     );
-    expect(formatFailureSummary(row, catalog)).toContain("would exceed 1 scaling limit");
     expect(row.stops).toEqual(["150 clusters keep running, unmanaged."]);
     expect(describeFailureTolerance(small, catalog)).not.toMatch(/limit|overloaded/);
-    expect(formatFailureSummary(findWorstFailure(small, "management-cluster"), catalog)).not.toContain("limit");
   });
 
-  test("reports that a zone outage has no impact only if the remaining zones have enough vCPU", () => {
+  test("reports the vCPU that the remaining zones lack after a zone outage", () => {
     const large = findWorstFailure(analyzeFailures({clusters: 1_800, machines: 45_000}), "site");
     expect(large.missing.vcpu).toBeGreaterThan(0);
-    for (const text of [formatFailureSummary(large, catalog), large.stops[0]])
-      expect(text).toContain(`No outage, but a shortfall of ${large.missing.vcpu} vCPU`);
-    expect(formatFailureSummary({...large, missing: {...large.missing, vcpu: 0}}, catalog)).toBe("No impact");
+    expect(large.stops[0]).toContain(`No outage, but a shortfall of ${large.missing.vcpu} vCPU`);
   });
 
   test("reports whether centralized metrics survive the loss of each region", () => {
     const regions = (input: ScenarioInput) => analyzeFailures(input).rows.filter(({scope}) => scope === "region");
     const central = {clusters: 100, centraliseMetrics: true};
     const [first, second] = regions({...central, regions: numberedRegions(2)});
-    for (const row of [first, ...regions(central)]) {
+    for (const row of [first, ...regions(central)])
       expect(row?.message).toContain("Centralized metrics are unavailable for all clusters");
-      expect(row && formatFailureSummary(row, catalog)).toContain("centralized metrics unavailable");
-    }
     expect(second?.message).toContain(`Centralized metrics remain available in ${first?.id}`);
     expect(JSON.stringify(regions({clusters: 100, regions: numberedRegions(2)}))).not.toContain("metrics");
   });
