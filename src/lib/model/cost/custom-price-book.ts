@@ -2,7 +2,7 @@
 
 import {type CsvCell, formatCsv, truncateErrorMessageList} from "../../common/text/format.js";
 import {computeFnv1aHash} from "../../common/text/parse.js";
-import {findFormerCloudPrice, formerPrices} from "../../inputs/catalog/former-prices.js";
+import {findFormerCloudPrice, formerPrices, restoreFormerCitation} from "../../inputs/catalog/former-prices.js";
 import {findPriceTierGapsAndOverlaps, type PriceBook} from "../../inputs/catalog/price-books.js";
 import type {CostAssumptionRow, PriceRow} from "../../inputs/catalog/price-schemas.js";
 import {findPrice, listImportedPrices, listPrices, listReferenceRegions} from "../../inputs/catalog/regional-prices.js";
@@ -154,9 +154,10 @@ function overridePrice(row: PriceCsvRowReader, price: PriceRow): PriceRow {
   const allUpfront = row.yesNo("all_upfront") ?? price.allUpfront;
   const {derivation, isUnlisted, ...stored} = price;
   const source = row.text("source") || price.source;
+  const known = restoreFormerCitation(price, source);
   // Another source that confirms a derived price makes it a listed one.
-  const isSame = usd === price.usd && !isUnlisted && (!derivation || source === price.source);
-  const changes = {usd, allUpfront, ...readProvenance(row, price, isSame)};
+  const isSame = usd === price.usd && !isUnlisted && (!derivation || source === known.source);
+  const changes = {usd, allUpfront, ...readProvenance(row, known, isSame)};
   return isSame ? {...price, ...changes} : {...stored, ...changes, ratio: null, ratioOf: ""};
 }
 

@@ -33,7 +33,7 @@ describe("price book CSV export", () => {
       usd: "0.192",
       unit: "USD/h",
       all_upfront: "false",
-      as_of: "2026-07-20",
+      as_of: "2026-08-22",
       vcpu: "4",
       memory_gib: "16",
       architecture: "x86",
