@@ -15,7 +15,7 @@ import {findBorrowedPrice} from "../../lib/model/cost/borrowed-prices.js";
 import {type CostLineItem, groupIdenticalCostLines, type IdenticalCostLineGroup} from "../../lib/model/cost/cost.js";
 import {getCostCategoryLabel} from "../../lib/model/cost/pricing.js";
 import {roundPreservingTotal} from "../../lib/model/cost/rounding.js";
-import {buildCostTableColumns} from "../../lib/outputs/cost-lines.js";
+import {buildCostTableColumns, labelListPrice} from "../../lib/outputs/cost-lines.js";
 import {el} from "../dom.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import {buildTableRow, renderExplainableNumber, renderTable} from "../table.js";
@@ -55,7 +55,7 @@ export function renderCostLineItemTable({plan, catalog, currency}: PlanRenderCon
       ),
       "Amortized monthly": renderExplainableNumber(amounts[index], `${path}.month.plan`, formatAmount),
       "As of": cells["As of"],
-      Source: el("span", "", renderPriceSourceLink(line.source, catalog), renderBorrowedNote(group, scenario, catalog))
+      Source: renderSource(group, scenario, catalog)
     };
   });
 
@@ -69,6 +69,18 @@ export function renderCostLineItemTable({plan, catalog, currency}: PlanRenderCon
     {
       total: {Component: "Total", "Amortized monthly": renderExplainableNumber(total, "cost.month.plan", formatAmount)}
     }
+  );
+}
+
+/** Links to the source of a row's price, and says whether it is a list price. */
+function renderSource(group: IdenticalCostLineGroup, scenario: Scenario, catalog: Catalog): HTMLElement {
+  const label = labelListPrice(group.line, scenario, catalog);
+  return el(
+    "span",
+    "",
+    label && el("small", "", `${label} from `),
+    renderPriceSourceLink(group.line.source, catalog),
+    renderBorrowedNote(group, scenario, catalog)
   );
 }
 

@@ -11,6 +11,7 @@ import {findPriceRegionMapping} from "../model/base/price-regions.js";
 import {findMachines} from "../model/cost/bom-costs.js";
 import {findBorrowedPrice} from "../model/cost/borrowed-prices.js";
 import {type CostLineItem, getCostLineTermMonths} from "../model/cost/cost.js";
+import {usesListPrice} from "../model/cost/list-prices.js";
 import {getCostCategoryLabel, getCostItemLabel} from "../model/cost/pricing.js";
 import type {Plan} from "../model/plan/plan.js";
 import {hasAmortizedCost, isOnExistingHosts} from "../notices/headline.js";
@@ -87,8 +88,17 @@ export function buildCostTableColumns(plan: Plan, catalog: Catalog): ColumnDefin
         : "",
     "Price as of": defineColumn({title: "As of"}, ({line}) => line && (line.asOf ?? "undated")),
     Confidence: ({line}) => line?.confidence,
-    Source: defineColumn({title: "Source"}, ({line}) => line?.source)
+    Source: defineColumn({title: "Source"}, ({line}) => {
+      const label = line && labelListPrice(line, scenario, catalog);
+      return label ? `${label} from ${line.source}` : line?.source;
+    })
   };
+}
+
+/** Returns "List price" or "Discounted list price" for a line that is based on a cloud's list price, or else "". */
+export function labelListPrice(line: CostLineItem, {discountPercent}: Plan["scenario"], catalog: Catalog): string {
+  if (!usesListPrice(line, catalog)) return "";
+  return discountPercent > 0 ? "Discounted list price" : "List price";
 }
 
 /**
