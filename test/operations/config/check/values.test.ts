@@ -157,6 +157,17 @@ describe("flag value validation", () => {
     expect(plugins("")).toEqual([]);
   });
 
+  // Source: each controller's main.go and util/flags/manager.go at these Cluster API tags.
+  test.each([
+    ["--clustercache-client-allowed-exec-provider-commands", ["v1.13.9", "v1.14.5", "v1.14"], ["v1.13.8", "v1.14.4"]],
+    ["--tls-curve-preferences", ["v1.14.2", "v1.14"], ["v1.13.9", "v1.14.1"]]
+  ])("accepts %s only in the patch releases that have it", (name, present, absent) => {
+    for (const component of ["core", "kcp", "cabpk", "capd"] as const) {
+      for (const capi of present) expect(problems(component, name, "29", {capi}), capi).toEqual([]);
+      for (const capi of absent) expect(problems(component, name, "29", {capi}), capi).toHaveLength(1);
+    }
+  });
+
   test("rejects a CAPA sync period above 10 minutes unless EKS support is off", () => {
     const capa = (...flags: readonly string[]) => {
       const text = ["capa:", ...flags.map((flag) => `- ${flag}`)].join("\n");
