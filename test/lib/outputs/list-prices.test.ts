@@ -1,5 +1,6 @@
 import {csvParse} from "d3";
 import {describe, expect, test} from "vitest";
+import {loadBuiltInPriceBook} from "../../../src/data/tables.js";
 import type {Catalog} from "../../../src/lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
 import {loadCustomPriceBook} from "../../../src/lib/model/cost/custom-price-book.js";
@@ -54,8 +55,8 @@ describe("the source of a line item", () => {
     expect(findInstanceItem("us-east-1", {prices: {[PRICE_ID]: 0.15}})?.Source).toBe("own");
   });
 
-  test("does not call an imported quote a list price", () => {
-    const {book} = loadCustomPriceBook(`id,usd,source\n${PRICE_ID},0.15,quote 17`, aws.prices);
+  test("does not call an imported quote a list price", async () => {
+    const {book} = loadCustomPriceBook(`id,usd,source\n${PRICE_ID},0.15,quote 17`, await loadBuiltInPriceBook("aws"));
     expect(findInstanceItem("us-east-1", {}, {...aws, prices: book})?.Source).toBe("quote 17");
   });
 
