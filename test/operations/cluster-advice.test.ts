@@ -13,13 +13,19 @@ import {catalog, library, verify} from "../support/library.js";
 
 const tables = {...loadConfigTables(readDataFile, listDataTemplates, library), ...verify()};
 
-/** Assesses the sample snapshot after applying the text replacements. */
-function assessSnapshot(...changes: readonly (readonly [from: string | RegExp, to: string])[]) {
+const TODAY = "2026-12-22";
+
+type Replacement = readonly [from: string | RegExp, to: string];
+
+const assessSnapshot = (...changes: readonly Replacement[]) => assessSnapshotOn(TODAY, ...changes);
+
+/** Assesses the sample snapshot on a date, after applying the text replacements. */
+function assessSnapshotOn(today: string, ...changes: readonly Replacement[]) {
   const text = changes.reduce((all, [from, to]) => all.replace(from, to), formatSnapshot(lines));
   const snapshot = parseClusterSnapshot(text);
   const planned = plan(inferScenarioFromSnapshot(snapshot, verify().queries, catalog), catalog);
   const {limits} = runHealthCheck({snapshot}, withoutOrder(planned), {...verify(), catalog}).measured ?? {};
-  return assessRunningCluster(snapshot, planned, catalog, tables, "2026-12-22", limits);
+  return assessRunningCluster(snapshot, planned, catalog, tables, today, limits);
 }
 
 describe("advice for a running cluster", () => {
@@ -79,9 +85,10 @@ const components = {
  * Follows the advice for the given versions, and lists its upgrades, reconfigured controllers and blockers in
  * order.
  */
-function followAdvice(capi: string, kubernetes: string, platform = "argoproj.io"): string[] {
+function followAdvice(capi: string, kubernetes: string, platform = "argoproj.io", today = TODAY): string[] {
   const running = managers.map((provider) => `manager ${provider} ${capi}.0 1 --leader-elect`);
-  const {mends} = assessSnapshot(
+  const {mends} = assessSnapshotOn(
+    today,
     [/manager cluster-api .*/, running.join("\n")],
     [/kubernetes v.*/, `kubernetes ${kubernetes}.4`],
     [/nodes .*\nnodes .*/, "unread nodes"], // This skips node sizing, which would compute a dozen plans.
@@ -109,18 +116,23 @@ describe("remediation steps for a running cluster", () => {
     expect(managed.filter((step) => step === "core").length).toBeGreaterThan(capiVersions.length);
   });
 
+  const getPatch = (version: string) => catalog.capiVersions.find(({id}) => id === `capi-${version}`)?.patch;
+
   // Kubernetes v1.31 supports Cluster API up to v1.12, four minor versions after v1.8. One upgrade can span only three.
   test("upgrade Cluster API before setting flags", () => {
-    const {patch: between} = catalog.capiVersions.find(({id}) => id === "capi-v1.11") ?? {};
-    const {patch: last} = catalog.capiVersions.find(({id}) => id === "capi-v1.12") ?? {};
-    expect(followAdvice("v1.8", "v1.31")).toEqual([between, last, "core", "kcp", "cabpk"]);
+    const steps = followAdvice("v1.8", "v1.31", "argoproj.io", "2026-12-07"); // This is the last day of support for v1.12.
+    expect(steps).toEqual([getPatch("v1.11"), getPatch("v1.12"), "core", "kcp", "cabpk"]);
+  });
+
+  test("upgrade from Cluster API v1.12 after its end of life", () => {
+    expect(followAdvice("v1.12", "v1.32")).toEqual([getPatch("v1.13")]);
   });
 
   test("set flags first if the Cluster API upgrade is blocked", () => {
-    const old = followAdvice("v1.8", "v1.30");
+    const old = followAdvice("v1.8", "v1.31");
     expect(old.slice(0, 3)).toEqual(["core", "kcp", "cabpk"]);
-    expect(old[3]).toMatch(/require Kubernetes v1[.]31 or later/); // v1.12 is the oldest maintained release.
-    expect(followAdvice("v1.8", "v1.31", "kommander.mesosphere.io")[3]).toMatch(
+    expect(old[3]).toMatch(/require Kubernetes v1[.]32 or later/); // v1.13 is the oldest maintained release.
+    expect(followAdvice("v1.8", "v1.32", "kommander.mesosphere.io")[3]).toMatch(
       /Upgrade NKP Pro or Ultimate, which bundles/
     );
   });

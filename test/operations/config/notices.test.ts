@@ -11,6 +11,10 @@ describe("messages about the generated configuration", () => {
     expect(endOfLifeMessages({provider: "azure", capiVersion: "v1.10"})).toEqual([
       "Cluster API v1.10 reached end of life on April 21, 2026 and no longer receives fixes. Plan an upgrade, moving up at most three minor versions at a time."
     ]);
+    // Source: releases.md in Cluster API v1.15.1.
+    expect(endOfLifeMessages({provider: "azure", capiVersion: "v1.12"})).toEqual([
+      expect.stringContaining("December 8, 2026")
+    ]);
     expect(endOfLifeMessages({provider: "azure"})).toEqual([]);
   });
 
