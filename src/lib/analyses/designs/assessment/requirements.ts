@@ -300,18 +300,23 @@ function checkNumber(
     worstSize: worstSize !== size && (id !== "maxBlastRadius" || first.index > 0) && worstSize,
     worstDate: worst.index > 0 && worst.month.fleet && formatForecastDate(worst.month.fleet.date)
   };
-  const describe = (variant: MessageKey<"requirement-miss">, shownTarget?: string) => {
+  const describe = (variant: MessageKey<"requirement-miss">, shownSize: string, shownTarget?: string) => {
     const subject = formatMessage(catalog, `requirement/${id}`, {target: shownTarget});
-    return formatMessage(catalog, `requirement-miss/${variant}`, {...params, subject});
+    return formatMessage(catalog, `requirement-miss/${variant}`, {...params, size: shownSize, subject});
   };
+
+  // The summary stands beside the BOM's RTO, which is for the first order's fleet instead of today's.
+  const {ordered} = first.month;
+  const bomMinutes = id === "rtoMinutes" && ordered ? measure({plan: ordered}, catalog) : 0;
+  const summarySize = ordered && bomMinutes > target ? formatExcess(bomMinutes, target, ordered) : size;
 
   return {
     requirement: id,
     month: first.month.fleet?.month ?? 0,
     date: first.month.fleet?.date ?? null,
     needed: Math.ceil(worst.value),
-    message: `${describe(!params.date ? "today" : first.month.isPeak ? "peak" : "later", format(target))}.`,
-    summary: describe("brief")
+    message: `${describe(!params.date ? "today" : first.month.isPeak ? "peak" : "later", size, format(target))}.`,
+    summary: describe("brief", summarySize)
   };
 }
 
