@@ -505,6 +505,11 @@
         code: kubernetes-skew
         message: Cluster API ((capi)) is not tested on Kubernetes ((kubernetes)). It supports management clusters that run Kubernetes ((tested)).
         source: ((source))
+    - ((if bundledEnded)):
+        level: note
+        code: end-of-life
+        message: "Upstream support for Cluster API ((capi)) ended on ((bundledEnded)). NKP bundles its own Cluster API, so keep NKP on a release that Nutanix supports."
+        source: ((source))
     - ((if ended)):
         level: warning
         code: end-of-life

@@ -15,6 +15,7 @@ import {findNetworkRangeOverlay, usesPrivateNetwork} from "./clusters/manifest-o
 import type {ConfigFile, ConfigSettingWithRationale} from "./config-file.js";
 import {
   type ConfigGenerationInputs,
+  findPlatformInstaller,
   listLargestManagementClusterBomLines,
   listManagementClusterLocations,
   type TargetComponentVersions
@@ -124,18 +125,22 @@ function buildTopologyParams(context: ConfigGenerationInputs): ManifestTemplateP
   };
 }
 
-function buildVersionParams({plan, catalog, tables, versions}: ConfigGenerationInputs): ManifestTemplateParams {
+function buildVersionParams(context: ConfigGenerationInputs): ManifestTemplateParams {
+  const {plan, catalog, tables, versions} = context;
   const {managementFrom, managementTo, laterTo, ...support} = getClusterApiSupportWindow(tables, versions.capi);
   const {kubernetes} = versions;
   const newest = laterTo ?? managementTo;
   const isManaged = plan.scenario.managedControlPlane;
   const kubeadmDefaults = findKubernetesVersionRow(tables, kubernetes);
+  const ended = support.ended && formatLongDate(support.ended);
+  const isBundled = findPlatformInstaller(context) !== undefined;
   const names = {...(!isManaged && {etcd: "etcd"}), kubernetes: "Kubernetes"};
 
   return {
     ...versions,
     ...support,
-    ended: support.ended && formatLongDate(support.ended),
+    ended: !isBundled && ended,
+    bundledEnded: isBundled && ended,
     tested: `${managementFrom} to ${newest}`,
     isUntested: compareVersions(kubernetes, managementFrom) < 0 || compareVersions(kubernetes, newest) > 0,
     pairs: buildVersionNotices(plan.scenario, catalog)

@@ -18,6 +18,12 @@ describe("messages about the generated configuration", () => {
     expect(endOfLifeMessages({provider: "azure"})).toEqual([]);
   });
 
+  test("leave the upgrade of NKP's bundled Cluster API to NKP", () => {
+    expect(listConfigNotices(contextFor({platform: "nkp"})).filter(({code}) => code === "end-of-life")).toMatchObject([
+      {level: "note", message: expect.stringContaining("keep NKP on a release that Nutanix supports")}
+    ]);
+  });
+
   test("explain how to run an etcd version other than kubeadm's default", () => {
     const [notice] = listConfigNotices(contextFor({}, {etcd: "v3.7", kubernetes: "v1.36"})).filter(
       ({code}) => code === "other-etcd"
