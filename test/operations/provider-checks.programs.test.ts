@@ -93,8 +93,9 @@ describe("provider limit checks", () => {
       {name: "a", share: 0.25},
       {name: "b", share: 0.75}
     ];
-    // Region b has one of the two management clusters.
-    expect(demands({regions})).toEqual([15_000 + nodes / 2, 15_000 + nodes / 2 + 3 * (675 + 1), 675 + 1, 675 + 1]);
+    // Region b has the larger management cluster, whose standby controllers need a third worker.
+    const instances = 15_000 + 3 + 3;
+    expect(demands({regions})).toEqual([instances, instances + 3 * (675 + 1), 675 + 1, 675 + 1]);
   });
 
   test("compare the machine count with the limit of one vCenter", () => {
