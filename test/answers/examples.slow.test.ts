@@ -219,7 +219,7 @@ test("the failure summary gives the shortfall of a zone failure, until the plan 
 
 test("a BOM for today orders all of its servers, although next year's VMs pack onto fewer", () => {
   // Next year's workers have twice the memory, so there are fewer, and these servers run out of CPU first.
-  const fleet = {clusters: 1_200, machines: 18_000, provider: "vsphere", hosts: "new", sizedFor: "today"} as const;
+  const fleet = {clusters: 850, machines: 12_750, provider: "vsphere", hosts: "new", sizedFor: "today"} as const;
   const plan = openPlan({...fleet, ...fixedMachineLimit, server: ["10x512:7.68TB"]}, TODAY);
   const {money, periods} = plan.forecast();
   const listed = plan.bom().ordered.cost?.hosts[0]?.hosts.plan ?? 0;

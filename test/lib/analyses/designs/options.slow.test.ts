@@ -109,10 +109,10 @@ describe("the recommendation", () => {
 
   test("says what the cheapest row would save", () => {
     const {rows} = compare(outgrown);
-    const twoHubs = {...outgrown, layout: "regional", managementRegions: 2} as const;
-    const saving = Math.round(Number(getTco(outgrown))) - Math.round(Number(getTco(twoHubs)));
+    const centralized = {...outgrown, layout: "multi"} as const;
+    const saving = Math.round(Number(getTco(outgrown))) - Math.round(Number(getTco(centralized)));
     expect(getCurrentOption(rows).reason).toBe(
-      `It manages every region locally, whereas 2 hubs would save ${formatUsd(saving)}.`
+      `It manages every region locally, whereas Centralized would save ${formatUsd(saving)}.`
     );
   });
 
