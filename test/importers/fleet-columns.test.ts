@@ -200,6 +200,41 @@ describe("a status", () => {
   });
 });
 
+describe("a mark in another cell", () => {
+  test.each([
+    "Cluster,Nodes|a,4|b (retired),9",
+    "Cluster,Nodes|a,4|b_DECOM,9",
+    "Cluster,Nodes|a,4|b [planned],9",
+    "Cluster,Nodes|a,4|b,9 (retired)",
+    "Cluster,Site,Nodes|a,Leeds,4|b,York (closed),9",
+    "Cluster,Nodes,Notes|a,4,|b,9,was retired in May",
+    "Cluster,Nodes,State|a,4,|b,9,Decom"
+  ])("leaves its row open in %j", async (text) => {
+    expect(await tryFlags(lines(text))).toEqual(["2/13", "1/4"]);
+  });
+
+  test("leaves a row open if few have a date, and its own has passed", async () => {
+    const text = lines("Cluster,Nodes,Retirement date|a,1,|b,9,2025-03-01|c,1,2099-01-01|d,1,|e,1,");
+    expect(await tryFlags(text)).toEqual(["5/13", "4/4"]);
+  });
+
+  test("leaves a pool open", async () => {
+    expect(await tryFlags(lines("Cluster,Pool,Nodes|a,x,4|a,y (deleted),9"))).toEqual(["1/16", "1/7"]);
+  });
+
+  test.each(["Cluster,Nodes|preview,4|enclosed,9", "Cluster,Nodes,Notes|a,4,|b,9,upgrade planned"])(
+    "is not seen in %j",
+    async (text) => {
+      expect((await importFleet(lines(text))).fleet?.machines).toBe(13);
+    }
+  );
+
+  test("is settled for the whole column by a rule", async () => {
+    const {fleet} = await importFleet(lines("Cluster,Nodes|closed-loop-1,4|closed-loop-2,9"), "--cells", "Cluster=all");
+    expect(fleet?.machines).toBe(13);
+  });
+});
+
 describe("managed clusters", () => {
   test.each([
     [finding("managed.csv"), "aws", 25],

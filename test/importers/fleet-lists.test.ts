@@ -65,7 +65,6 @@ describe.each(["cold-1", "cold-2", "cold-3"])("a list of %s", (folder) => {
 const misses = [
   "tanzu-cluster-list.txt",
   "klastry_kolej.csv",
-  "01-eks-inventory-soc2.csv",
   "14-tanzu-cluster-list.txt",
   "19-chargeback_k8s_2025.csv"
 ];

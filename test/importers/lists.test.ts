@@ -28,7 +28,6 @@ describe("list import in headroom plan", () => {
     ["classes-last-is-sum.csv", 200, 900, /included row 4 \("prod"\)/],
     ["classes-named-like-totals.csv", 105, 40 * 8 + 30 * 7 + 25 * 12 + 10 * 7, /^$/],
     ["classes-chart-sheet.xlsx", 1_240, 1_200 * 3 + 40 * 33, /^$/],
-    ["classes-hidden-row.xlsx", 1_740, 1_200 * 3 + 540 * 33, /included hidden row 3/],
     ["tanzu.txt", 4, 15 + 4 + 27 + 4, /^$/],
     ["tanzu.csv", 4, 15 + 4 + 27 + 4, /^$/],
     ["inventory.csv", 14, 14 * 3 + (14 * (4 + 17)) / 2, /^$/],
@@ -55,6 +54,13 @@ describe("list import in headroom plan", () => {
     expect(await importList("classes", source)).toMatchObject({
       scenario: {clusters, machines},
       messages: expect.stringMatching(note)
+    });
+  });
+
+  test("--classes counts a hidden row, with a note", async () => {
+    expect(await importList("classes", "classes-hidden-row.xlsx", "--cells", "name:retired=count")).toMatchObject({
+      scenario: {clusters: 1_740, machines: 1_200 * 3 + 540 * 33},
+      messages: expect.stringContaining("included hidden row 3")
     });
   });
 

@@ -238,6 +238,18 @@ describe("an edit", () => {
     expect(read(contents, edits).totals).toEqual({clusters: 46, machines: 702});
   });
 
+  test("settles the clusters whose names say that they are retired", async () => {
+    const contents = await load(finding("retired-names.xlsx"));
+    const sheets = setSheets({}, ["Production", "Staging", "Development"]);
+    const account = read(contents, sheets);
+    const open = listRows(account).filter(({result}) => result.state === "open");
+    expect(open.map(({cells}) => cells[0])).toEqual(Array(5).fill(expect.stringContaining("(retired)")));
+    expect(account.finish).toThrow("may or may not be in service");
+
+    const edits = open.reduce((all, {key = ""}) => setRowCounted(all, key, false), sheets);
+    expect(read(contents, edits).totals).toEqual({clusters: 46, machines: 702});
+  });
+
   test("settles an unknown role, which is one open column and not an error in each row", async () => {
     const contents = await load(finding("unknown-roles.csv"));
     expect(read(contents).open).toMatchObject([{kind: "column", headings: ["Mstr"]}]);

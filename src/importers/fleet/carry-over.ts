@@ -7,7 +7,7 @@ import type {InventoryImportOptions} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables, quoteHeadings} from "../table/messages.js";
 import {PLACEHOLDER} from "./columns.js";
 import {SIZE_FIELDS} from "./count-columns.js";
-import type {MappedList} from "./map-list.js";
+import {isStandard, type MappedList} from "./map-list.js";
 import {type ColumnReading, editColumns, mergeReadings, type Reading} from "./reading.js";
 import {formatReading} from "./remembered.js";
 import type {OpenItem} from "./row-results.js";
@@ -29,10 +29,6 @@ export interface CarriedReading {
 
 const COUNT_FIELDS: readonly string[] = ["clusters", ...SIZE_FIELDS];
 const toKind = ({field = IGNORE_COLUMN}: ColumnReading): string => toStandardUnitFieldId("classes", field);
-
-/** Returns whether a list has a format of its own, so that there is nothing to confirm. */
-const isStandard = ({source, isToolOutput, set}: MappedList): boolean =>
-  Boolean(source.isFromObjects) || isToolOutput || set.find("largestWorkers") !== undefined;
 
 /** @param map Maps the file's columns under a reading. */
 export function carryOver(

@@ -46,6 +46,10 @@ export interface MappedList extends RawTableWithColumnMapping {
   readonly isOtherList: boolean;
 }
 
+/** Returns whether a list has a format of its own, so that there is nothing to confirm. */
+export const isStandard = ({source, isToolOutput, set}: MappedList): boolean =>
+  Boolean(source.isFromObjects) || isToolOutput || set.find("largestWorkers") !== undefined;
+
 const MAX_LISTED_HEADINGS = 40;
 
 /** The columns of the table that summarizes Kubernetes objects. */

@@ -9,16 +9,18 @@ import {splitCell} from "./cell-parts.js";
 import {type Column, estimateNumber, namesControlPlane, PLACEHOLDER} from "./columns.js";
 import {CONTROL_PLANE_FIELDS, findPartCount, findRegionHeadings, listOwnSizes, SIZE_FIELDS} from "./count-columns.js";
 import {readHeading} from "./headings.js";
-import type {MappedList} from "./map-list.js";
+import {isStandard, type MappedList} from "./map-list.js";
 import type {ColumnReading, Meaning, Reading} from "./reading.js";
 import {crossesBorder, isMerged} from "./sheet-layout.js";
 import {
   findRowFilter,
+  hasPassed,
   holdsStatus,
   isInService,
   isUnwell,
   MANAGEMENT,
   MAX_STATUSES,
+  mayBeOutOfService,
   PLANNED,
   RETIRED,
   toStatus
@@ -51,11 +53,12 @@ export function proposeColumns(
   const counts = set.list("clusters", "sites", "zones", "machineDeployments", ...SIZE_FIELDS);
   const propose = (column: Column): ColumnReading => {
     const rule = rules[column.heading];
+    const doubts = rule ? {} : proposeDoubts(column, list, today);
     return {
       field: set.getMapping(column).field,
       values: counts.includes(column)
-        ? {...proposeWords(column, list, rule), ...proposeNumbers(column, list, rule)}
-        : {...proposeRoles(column, list), ...proposeFilter(column, list, rule, tables, today)},
+        ? {...doubts, ...proposeWords(column, list, rule), ...proposeNumbers(column, list, rule)}
+        : {...proposeRoles(column, list), ...doubts, ...proposeFilter(column, list, rule, tables, today)},
       fillsDown: merged.includes(column),
       scope: scopes.get(column),
       times: findPartCount(column, set)?.heading,
@@ -179,18 +182,21 @@ function proposeFilter(
 
   const leavesOut = findRowFilter(column, set, today);
   if (leavesOut) return {...mapValues(listValues(column), (text) => leavesOut(text) && "skip"), ...listed};
-  if (holdsStatus(column, set)) return proposeStatuses(column, kind === "node" || rule === "all");
+  return holdsStatus(column, set) ? proposeStatuses(column, kind === "node" || rule === "all") : listed;
+}
 
-  const isStatus = column.subject === "state" || column.subject === "status";
-  const mayLeaveOut = (text: string) =>
-    kind !== "node" &&
-    kind !== "pool" &&
-    ["group", IGNORE_COLUMN].includes(field) &&
-    !rule &&
-    (MANAGEMENT.test(text) || RETIRED.test(text));
-  const getMeaning = (text: string) =>
-    isStatus && RETIRED.test(toStatus(text)) ? "skip" : mayLeaveOut(text) && "open";
-  return {...mapValues(listValues(column), getMeaning), ...listed};
+/** Leaves a cell of any column open if it says that its cluster may be out of service, or a management cluster. */
+function proposeDoubts(column: Column, list: MappedList, today: string | undefined): Values {
+  const {field, isExplicit} = list.set.getMapping(column);
+  if (isStandard(list) || (isExplicit && field === IGNORE_COLUMN)) return {};
+
+  const hasParts = list.kind === "node" || list.kind === "pool";
+  const mayBeRole = !hasParts && ["group", IGNORE_COLUMN].includes(field);
+  // In any language, a date that only a few rows have can be that of their retirement.
+  const mayBeEnd = field === IGNORE_COLUMN && !column.isNumeric && 2 * column.filled.length < column.cells.length;
+  const isDoubtful = (text: string) =>
+    mayBeOutOfService(text) || (mayBeEnd && hasPassed(text, today)) || (mayBeRole && MANAGEMENT.test(text));
+  return mapValues(listValues(column), (text) => isDoubtful(text) && "open");
 }
 
 /** Returns the test for a rule such as "live+degraded", or `undefined` if it names none of a column's values. */

@@ -16,6 +16,14 @@ export const RETIRED =
 export const PLANNED =
   /^(?:planned|proposed|future|requested|pending|on order|not (?:yet )?built|to be built|geplant|pr[eé]v[iu]\w*)\b/i;
 
+/** Returns whether a cell of any column marks its row, as "web-1 (retired)", "web_2_decom" and "Leeds (planned)" do. */
+export function mayBeOutOfService(cell: string): boolean {
+  const words = cell.split(/[^\p{L}']+/u);
+  // A name such as "preview" or a note on planned work does not say that the cluster itself is planned.
+  const remarks = cell.split(/[([]/).slice(1);
+  return words.some((word) => RETIRED.test(word)) || remarks.some((remark) => PLANNED.test(remark));
+}
+
 /** A column with more values holds remarks. */
 export const MAX_STATUSES = 10;
 
@@ -57,18 +65,20 @@ const FLAG_HEADING = /^(?:(?:is |still )?active|aktiv|in (?:scope|use|service)|i
 export const MANAGEMENT = /^(?:management|mgmt|hub|local)(?: cluster)?(?: \(.*\))?$/i;
 const WORKLOAD = /^(?:workload|spoke|downstream)(?: cluster)?(?: \(.*\))?$/i;
 
+/** Returns whether a cell is a date up to today, or any date if today's is unknown. */
+export function hasPassed(cell: string, today: string | undefined): boolean {
+  const parsed = parsePartialDate(cell.slice(0, 10));
+  return "date" in parsed && (!today || parsed.date <= today);
+}
+
 /** Returns the test for the cells that leave a row out, if a column is a flag, a date of retirement or a cluster's role. */
 export function findRowFilter(
   {words, filled, isNumeric}: Column,
   set: ColumnSet,
-  today = ""
+  today?: string
 ): ((cell: string) => boolean) | undefined {
-  const hasPassed = (cell: string) => {
-    const parsed = parsePartialDate(cell.slice(0, 10));
-    return "date" in parsed && (!today || parsed.date <= today);
-  };
   if (isNumeric) return undefined;
-  if (RETIRED.test(words) && !words.includes("date")) return (cell) => isInService(cell) || hasPassed(cell);
+  if (RETIRED.test(words) && !words.includes("date")) return (cell) => isInService(cell) || hasPassed(cell, today);
   if (set.find("node") && words === "template") return (cell) => cell.toLowerCase() === "true";
   // The management clusters are what Headroom sizes, and not part of the fleet.
   if (!set.find("node") && filled.some((cell) => WORKLOAD.test(cell))) return (cell) => MANAGEMENT.test(cell);

@@ -13,7 +13,7 @@ import {isDetail, isEnvironment, isPlainCount} from "./headings.js";
 import {findHolding, selectsProvider} from "./place-columns.js";
 import {recognizeProvider} from "./provider-names.js";
 import {getRowKind} from "./row-kinds.js";
-import {findRowFilter, holdsStatus, RETIRED, toStatus} from "./status.js";
+import {findRowFilter, holdsStatus} from "./status.js";
 
 const RATE_HEADING = /^(?:(?:annual|yearly|yoy) )?growth(?: (?:rate|%|yoy))*$/;
 /** The headings of columns that group clusters, apart from their environment. */
@@ -39,9 +39,7 @@ export function assignTexts(
   if (!set.find("growth")) set.assign("growth", findGrowth(set, options));
 
   // Any other column that can leave a row out is a status too, so that a remembered reading keeps using it.
-  const hasRetired = ({subject, filled}: Column) =>
-    (subject === "state" || subject === "status") && filled.some((cell) => RETIRED.test(toStatus(cell)));
-  set.assign("status", ...set.listFree().filter((column) => findRowFilter(column, set) ?? hasRetired(column)));
+  set.assign("status", ...set.listFree().filter((column) => findRowFilter(column, set)));
 }
 
 /** Maps the columns that have a value that excludes a row: a retired status, or the role or ID of a management cluster. */
