@@ -13,7 +13,7 @@ import {operations} from "../support/library.js";
 describe("cluster list import", () => {
   test("skips decommissioned clusters, and names them", () => {
     const {value, notes} = parseClusterList(
-      "Name,Nodes,Status\na,5,Live\nold,6,Decommissioned\nc,7,Offline",
+      "Name,Nodes,Status\na,5,Live\nold,6,Decommissioned\nc,7,Running",
       operations
     );
     expect(value.map(({name}) => name).sort()).toEqual(["a", "c"]);

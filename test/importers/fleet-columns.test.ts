@@ -36,7 +36,9 @@ describe("a count", () => {
     [lines("Cluster,Nodes Jan,Nodes Feb|a,4,8"), ["1/4", "1/8"]],
     [lines("Cluster,Nodes (2026),Nodes (2027)|a,4,8"), ["1/4", "1/8"]],
     [lines("Cluster,Masters,Workers now,GPU workers now,Workers 2028,GPU workers 2028|a,3,4,1,8,2"), ["1/7", "1/8"]],
-    [lines("Cluster,Nodes,Nodes|a,4,8"), ["1/4", "1/8"]]
+    [lines("Cluster,Nodes,Nodes|a,4,8"), ["1/4", "1/8"]],
+    [lines("Cluster,Masters,Workers,of which GPU nodes|a,3,4,1"), ["1/7"]],
+    [lines("Cluster,Nodes|a,3 masters + 9 nodes"), ["1/12"]]
   ])("is open in %j, and the printed flags settle it", async (source, totals) => {
     expect(await tryFlags(source)).toEqual(expect.arrayContaining(totals));
   });
@@ -178,7 +180,8 @@ describe("a status", () => {
   const list = lines("Cluster,Status,Nodes|a,Live,4|b,Planned,9|c,Retired,5|d,Degraded,3|Total,,21");
 
   test("that may not be in service is open", async () => {
-    expect(await tryFlags(list)).toEqual(["3/16", "2/7"]);
+    expect(await tryFlags(list.replace("Degraded", "Live"))).toEqual(["3/16", "2/7"]);
+    expect(await tryFlags(list.replace("Planned", "Live"))).toEqual(["3/16", "2/13"]);
     expect((await importList("classes", list)).said).toContain('(--cells "Status:Planned=skip")');
   });
 
@@ -204,6 +207,7 @@ describe("a mark in another cell", () => {
   test.each([
     "Cluster,Nodes|a,4|b (retired),9",
     "Cluster,Nodes|a,4|b_DECOM,9",
+    "Cluster,Nodes|a,4|~~b~~,9",
     "Cluster,Nodes|a,4|b [planned],9",
     "Cluster,Nodes|a,4|b,9 (retired)",
     "Cluster,Site,Nodes|a,Leeds,4|b,York (closed),9",

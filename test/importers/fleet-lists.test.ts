@@ -3,7 +3,7 @@
 import {readFileSync} from "node:fs";
 import {csvParse} from "d3-dsv";
 import {describe, expect, test} from "vitest";
-import {FLEET_LISTS, importFleet} from "../support/fleet-lists.js";
+import {FLEET_LISTS, importFleet, tryFlags} from "../support/fleet-lists.js";
 
 describe("a known list", () => {
   const answers = csvParse(readFileSync(`${FLEET_LISTS}/known/expected.csv`, "utf8"));
@@ -69,16 +69,11 @@ const misses = [
   "19-chargeback_k8s_2025.csv"
 ];
 /** The lists whose region column is not recognized, or that are divided in another way that their authors call fair. */
-const otherRegions = [
-  "5G_CaaS_footprint.tsv",
-  "18-클러스터_현황.txt",
-  "23-portal-db-dump.txt",
-  "Global_K8s_Register.xlsx"
-];
+const otherRegions = ["5G_CaaS_footprint.tsv", "18-클러스터_현황.txt", "23-portal-db-dump.txt"];
 
 describe.each([
-  ["cold-4", 19],
-  ["cold-5", 19]
+  ["cold-4", 18],
+  ["cold-5", 18]
 ])("the lists of %s", (folder, unaided) => {
   const all: Answer[] = JSON.parse(readFileSync(`${FLEET_LISTS}/${folder}/answers.json`, "utf8"));
 
@@ -117,4 +112,11 @@ test.each([
   const {clusters, machines} = answers.find(({file}) => file === name) ?? {};
   const {fleet, said} = await importFleet(`${FLEET_LISTS}/${path}`, ...flags);
   expect(fleet, said).toMatchObject({clusters, machines});
+});
+
+test.each([
+  ["cold-4/Global_K8s_Register.xlsx", "30/307"],
+  ["cold-5/32-Global K8s Estate.xlsx", "30/339"]
+])("%s gets its totals with a printed choice of sheets", async (path, totals) => {
+  expect(await tryFlags(`${FLEET_LISTS}/${path}`)).toContain(totals);
 });

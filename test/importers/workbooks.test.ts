@@ -79,7 +79,6 @@ describe("sheets with one header", () => {
 
 describe("another sheet", () => {
   test.each([
-    ["Summary", "Site,Clusters,Nodes|Leeds,2,13|Oslo,2,12|Total,4,25", "totals are those"],
     ["Owners", "Cluster,Owner|a,Ann|b,Bo|c,Cy|d,Di", "already counted"],
     ["Decommissioned", "Cluster,Site,Nodes|z,Leeds,8", "not in service"],
     ["Secret", "Cluster,Site,Nodes|z,Leeds,8", "hides"],
@@ -93,6 +92,8 @@ describe("another sheet", () => {
 
   test.each([
     ["other columns", {Red: red, Edge: "Region,Stores,Nodes per store|Oslo,10,3"}, ["2/13", "12/43", "10/30"]],
+    ["totals", {Red: red, Summary: "Site,Clusters,Total nodes|Leeds,2,13"}, ["2/13", "4/26", "2/13"]],
+    ["another header for an environment", {Prod: red, Test: "Name,Site,Nodes|c,Oslo,5"}, ["2/13", "3/18", "1/5"]],
     ["a name beside one for the whole fleet", {Clusters: red, Pipeline: blue}, ["4/25", "2/13"]],
     ["other sizes", {Red: red, Copy: red.replace("9", "19")}, ["4/36", "2/13", "2/23"]],
     ["a later date", {Red: red, "Target 2028": blue}, ["4/25", "2/12"]],

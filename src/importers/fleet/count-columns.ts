@@ -248,7 +248,7 @@ export const isProductOf = (total: Column, size: Pick<Column, "values">, counts:
   });
 
 /** Lists the spare columns of small whole numbers whose headings name nothing that is counted. */
-export function listBareCounts(set: ColumnSet): Column[] {
+function listBareCounts(set: ColumnSet): Column[] {
   const bare = set.listNumbers().filter((column) => holdsCounts(column) && !column.isOtherQuantity && !column.isTotal);
   return bare.filter(
     ({measure, subject, time}) =>

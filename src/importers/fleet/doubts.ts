@@ -26,7 +26,6 @@ export function listUnexplainedCounts(set: ColumnSet): Column[] {
     const peers = candidates.filter((other) => other !== column && !other.isTotal);
     return (
       (used.length > 0 && (column.time === "bound" || (!isForToday(column) && column.measure !== undefined))) ||
-      /\bof which\b/.test(column.words) ||
       [counts, roles].some((parts) => isSumOf(column, parts)) ||
       used.some(
         (total) => isSumOf(total, [column, ...peers]) || (column.measure && total.cells.join() === column.cells.join())

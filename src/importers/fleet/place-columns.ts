@@ -10,7 +10,7 @@ import {isStatusCell} from "./status.js";
 /** The headings that can only mean a region, from the likeliest. */
 const REGION_HEADINGS = ["region", "data center", "datacenter", "location", "zone"];
 /** What other headings can name, from the likeliest to be a region. */
-export const PLACE_SUBJECTS: readonly (Subject | undefined)[] = ["region", "site", "city", "country", "state"];
+const PLACE_SUBJECTS: readonly (Subject | undefined)[] = ["region", "site", "city", "country", "state"];
 
 /** Matches a name such as "Mid-Atlantic", "North Campus" or "DC2", but not an identifier such as "prod-east". */
 const PLACE_NAME =
@@ -23,7 +23,7 @@ function holdsMostly({filled}: Column, test: (name: string) => unknown): boolean
 }
 
 /** Returns whether most of a column's values are cities, countries or cloud regions, or are worded like places. */
-export const holdsPlaces = (column: Column, {geography}: InventoryImportOptions): boolean =>
+const holdsPlaces = (column: Column, {geography}: InventoryImportOptions): boolean =>
   holdsMostly(column, (name) => PLACE_NAME.test(name) || (geography && isPlace(name, geography)));
 
 const holdsStates = (column: Column, {geography}: InventoryImportOptions): boolean =>

@@ -21,7 +21,7 @@ export function proposeRows(
   keys: readonly string[]
 ): Reading["rows"] {
   const proposed = new Map<Row, RowReading>();
-  const filters = isToolOutput || source.isFromObjects ? [] : [findStruck, findUnbuilt, findOtherDates, findRepeats];
+  const filters = isToolOutput || source.isFromObjects ? [] : [findUnbuilt, findOtherDates, findRepeats];
   for (const filter of [() => ({rows: [...totalRows], reason: TOTAL_ROW}), ...filters]) {
     const {rows = [], reason} =
       filter(
@@ -41,11 +41,6 @@ export function proposeRows(
     })
   );
 }
-
-const findStruck = (rows: readonly Row[]): LeftOut => ({
-  rows: rows.filter(({cells}) => cells.find(Boolean)?.startsWith("~~")),
-  reason: "it is struck out"
-});
 
 /** Finds the rows that have no size today, and are either planned or have a count for a later date. */
 function findUnbuilt(rows: readonly Row[], set: ColumnSet): LeftOut {

@@ -17,7 +17,6 @@ import {
   hasPassed,
   holdsStatus,
   isInService,
-  isUnwell,
   MANAGEMENT,
   MAX_STATUSES,
   mayBeOutOfService,
@@ -138,8 +137,8 @@ function proposeWords(column: Column, {set}: MappedList, rule: string | undefine
   const counting = new Set(parts.flatMap(({label, count}) => (count ? label : [])));
   return mapValues(labels, (label) => {
     if (rule && labels.includes(rule) && label !== rule) return "skip";
-    const isSettled = rule === "sum" || rule === label || counting.size < 2 || !counting.has(label);
-    return (hasRoles && getRole(label)) || (isSettled || readHeading(label).measure === "machines" ? "count" : "open");
+    const isSettled = rule === "sum" || rule === label || !counting.has(label);
+    return (hasRoles && getRole(label)) || (isSettled ? "count" : "open");
   });
 }
 
@@ -214,11 +213,8 @@ function proposeStatuses(column: Column, countsOthers: boolean): Values {
     (text) => text
   );
   const active = [...new Set(commonest.map(toStatus))].filter((status) => status && !RETIRED.test(status));
-  const known = active.filter((status) => isInService(status) || isUnwell(status));
-  const guessed = known.some(isInService)
-    ? []
-    : active.filter((status) => !known.includes(status) && !PLANNED.test(status));
-  const running = [...known, ...guessed.slice(0, 1)];
+  const known = active.filter(isInService);
+  const running = known.length ? known : active.filter((status) => !PLANNED.test(status)).slice(0, 1);
   const isOpen = (status: string) =>
     !countsOthers && running.length > 0 && active.length <= MAX_STATUSES && status !== "" && !running.includes(status);
   return mapValues(commonest, (text) =>

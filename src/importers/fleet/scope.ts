@@ -47,10 +47,8 @@ function listSeries(set: ColumnSet): SizeSeries[] {
     ...(isCheck ? [] : set.list("machines"))
   ];
   return [...sizes, ...set.list("otherMachines")].map((column) => {
-    const counts = set.list("clusters").filter((count) => listOwnSizes(count, set).includes(column));
-    const sites = set.find("sites");
     const rows = column.values.flatMap((size, row) => {
-      const clusters = sum(counts, ({values}) => values[row]) * (sites?.values[row] ?? 1);
+      const clusters = sumSharing(column, set, ({values}) => values[row]);
       return clusters && column.cells[row] && size >= 0 ? {clusters, size} : [];
     });
     return {column, rows};

@@ -1,4 +1,4 @@
-// Compares the sheets of a workbook: which share a header, and which repeat, sum up or add to the clusters of others.
+// Compares the sheets of a workbook: which share a header, and which repeat or add to the clusters of others.
 
 import {greatest, groups, sum} from "d3-array";
 import {normalizeColumnHeading} from "../table/column-mapping.js";
@@ -68,13 +68,6 @@ export function listMissing(series: Series, others: Series): string[] {
 /** Returns whether the sheets are named for places or environments, each of which can have a cluster of the same name. */
 export const areParts = (series: Series, {geography}: InventoryImportOptions): boolean =>
   series.every(({sheet: {name}}) => isEnvironment(name) || (geography && isPlace(name, geography)));
-
-/** Returns whether some sheets of counts add up to the clusters or the nodes of others. */
-export function sumsUp(series: Series, parts: Series): boolean {
-  const matches = (key: "clusters" | "nodes") =>
-    sum(parts, (part) => part[key]) > 0 && sum(series, (own) => own[key]) === sum(parts, (part) => part[key]);
-  return (isGrouped(series) || !listsClusters(series)) && (matches("clusters") || matches("nodes"));
-}
 
 /** Returns whether a sheet could be a copy, a summary or another date of the others with its header. */
 export function mayRepeat(candidate: Candidate, series: Series): boolean {

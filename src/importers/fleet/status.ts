@@ -7,9 +7,6 @@ import {isEnvironment, toWords} from "./headings.js";
 
 const IN_SERVICE =
   /^(?:active|live|running|ready|healthy|ok|up|updating|online|available|provisioned|succeeded|operational|installed|deployed|(?:in )?(?:production|prod|service|use|betrieb)|aktiv|acti[fv]o?|ativo|powered ?on|yes|y|true|ja|x)$/i;
-/** Matches a passing condition of a cluster that exists. */
-const UNWELL =
-  /^(?:(?:not ?|un)(?:ready|healthy|available|reachable|known)|degraded|error|failed|warning|offline|down|stopped|(?:in )?maintenance|(?:upgrad|provision|reconcil|scal|creat)ing)\b/i;
 const NO = /^(?:no|n|false|nein)$/i;
 export const RETIRED =
   /^(?:decommissioned|decomm?(?:'?e?d)?|retired|deleted|destroyed|terminated|removed|cancell?ed|closed|abgebaut)\b/i;
@@ -42,8 +39,6 @@ export const isStatusCell = (cell: string): boolean => IN_SERVICE.test(cell) || 
 /** Returns whether a text, such as the name of a sheet, marks clusters that are retired or not yet built. */
 export const isOutOfService = (text: string): boolean =>
   RETIRED.test(text) || PLANNED.test(text) || toWords(text).startsWith("archiv");
-
-export const isUnwell = (cell: string): boolean => UNWELL.test(toStatus(cell));
 
 /** Returns whether a column's heading or its cells show that it holds a status. */
 export function holdsStatus(column: Column, set: ColumnSet): boolean {

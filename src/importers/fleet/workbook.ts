@@ -23,8 +23,7 @@ import {
   listsClusters,
   mayRepeat,
   rateDetail,
-  type Series,
-  sumsUp
+  type Series
 } from "./sheet-comparison.js";
 import {joinClusters, listJoinedColumns} from "./sheet-join.js";
 import {isOutOfService} from "./status.js";
@@ -95,7 +94,7 @@ function mapWorkbook(
       "inactive"
     );
 
-  // The most detailed series is the fleet. Another can repeat it, sum it up, or list further clusters.
+  // The most detailed series is the fleet. Another can repeat it, or list further clusters.
   const [main = [], ...others] = sort(
     groupByHeader(inService.length ? inService : candidates),
     (series) => -rateDetail(series),
@@ -116,14 +115,11 @@ function mapWorkbook(
       joined.push(...series.filter((candidate) => listJoinedColumns(candidate, main).length > 0));
       const params = {sheets: listNames(series), names: listQuotedRowNames(missing.map((name) => ({name})))};
       if (missing.length) warnings.push(formatInventoryImportMessage(tables, "sheets/unmatched", params));
-    } else if (!chosen && (sumsUp(series, main) || sumsUp(series, known))) leaveOut(series, "summary");
-    else if (chosen || listsClusters(series) || areParts([...main, ...series], options)) further.push(series);
+    } else if (chosen || listsClusters(series) || areParts([...main, ...series], options)) further.push(series);
   }
 
-  // Sheets that are all named for places or environments are parts of one fleet, however each is laid out.
-  const isSettled = chosen !== undefined || areParts([...main, ...further.flat()], options);
   const versions = areParts(main, options) ? [] : main.filter((candidate) => mayRepeat(candidate, main));
-  const parts = isSettled ? [main, ...further] : [main];
+  const parts = chosen ? [main, ...further] : [main];
   const used = sort([...parts.flat(), ...joined], ({sheet}) => all.indexOf(sheet));
   const stacked = parts.map((series) =>
     parts.flat().length > 1 ? stackSheets(series) : (series[0] as Candidate).table
@@ -164,7 +160,7 @@ function mapWorkbook(
     ),
     warnings,
     omissions: unreadable,
-    open: !isSettled && readings.length > 1 ? open : undefined
+    open: !chosen && readings.length > 1 ? open : undefined
   };
 }
 
