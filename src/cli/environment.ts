@@ -44,7 +44,7 @@ export const formatJsonOutput = (value: object): string => `${JSON.stringify(val
 
 /** The file, network and clock access that CLI commands use. Tests substitute their own implementation. */
 export interface CliEnvironment {
-  /** Reads a table from a delimited text file, or from the workbook sheet that has the expected columns. */
+  /** Reads a table from a delimited text file, or from the Excel sheet that has the expected columns. */
   readonly readTable: (file: string, form: TableParseOptions) => Promise<DecodedTableText>;
   /** Reads the manifests of a GitOps folder, or returns undefined if the path is not a directory. */
   readonly readManifests: (path: string) => ManifestFolder | undefined;

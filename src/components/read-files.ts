@@ -45,7 +45,7 @@ export async function readFiles(store: ScenarioStore, open: OpenWorkbook, files:
   }
 }
 
-/** Returns `undefined` for a file that is left to the importer, which reads workbooks and older encodings. */
+/** Returns `undefined` for a file that is left to the importer, which reads Excel files and older encodings. */
 async function readText(file: File): Promise<string | undefined> {
   if (LIST_FILE.test(file.name)) return undefined;
   const bytes = await readUploadedBytes(file);

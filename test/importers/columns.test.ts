@@ -21,7 +21,7 @@ async function readBytes(source: Source): Promise<Uint8Array> {
   return new Uint8Array(await blob.arrayBuffer());
 }
 
-/** Reads a fixture, a text or a workbook as `headroom plan` does. `said` has the messages, followed by any error. */
+/** Reads a fixture, a text or an Excel file as `headroom plan` does. `said` has the messages, followed by any error. */
 async function run(flag: string, source: Source, ...flags: string[]) {
   const bytes = await readBytes(source);
   const lines: string[] = [];
@@ -65,7 +65,7 @@ describe("a missing column", () => {
     );
   });
 
-  test("is looked for in the likeliest sheet of a workbook", async () => {
+  test("is looked for in the likeliest sheet of an Excel file", async () => {
     const book = {
       Cover: [["Report for", "Acme", "by", "Ann"]],
       Data: [
@@ -151,7 +151,7 @@ describe("host memory", () => {
     expect(await printPlan()).toContain("not enough memory and CPU. Add 2 hosts");
   });
 
-  test("takes its peak usage from the second sheet of a Live Optics workbook", async () => {
+  test("takes its peak usage from the second sheet of a Live Optics export", async () => {
     const ownHosts = (await run("existing-hosts", "hosts-live-optics.xlsx")).scenario?.ownHosts;
     expect(ownHosts).toEqual({hosts: 3, cores: 32, memoryGiB: 512, usedPercent: 95, cpuPercent: 55});
   });

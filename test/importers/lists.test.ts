@@ -112,7 +112,7 @@ describe("list import in headroom plan", () => {
     expect([scenario.ownHosts, messages]).toEqual([ownHosts, expect.stringMatching(note)]);
   });
 
-  test("--milestones reads a workbook that contains a chart sheet", async () => {
+  test("--milestones reads an Excel file that contains a chart sheet", async () => {
     expect((await importList("milestones", "milestones-chart-sheet.xlsx")).scenario.milestones).toEqual([
       {date: "2027-01-15", clusters: 300, machines: 6_000},
       {date: "2027-07-01", clusters: 400, machines: 8_000}

@@ -4,6 +4,7 @@ import {readdirSync, readFileSync} from "node:fs";
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
 import type {Account} from "../../src/importers/fleet/account.js";
+import type {FleetSource} from "../../src/importers/fleet/fleet-file.js";
 import {openFleetList} from "../../src/importers/fleet/read-fleet.js";
 import {
   mergeReadings,
@@ -16,7 +17,6 @@ import {
   setSheets,
   setTransposed
 } from "../../src/importers/fleet/reading.js";
-import type {FleetSource} from "../../src/importers/fleet/workbook.js";
 import {buildInventoryParseOptions} from "../../src/importers/table/list.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {validateScenario} from "../../src/lib/inputs/scenario/file.js";
@@ -228,7 +228,7 @@ describe("an edit", () => {
     expect(read(lines("Ding,a,b|Kisten,4,9"), edits).totals).toEqual({clusters: 2, machines: 13});
   });
 
-  test("settles the struck-out rows of a workbook", async () => {
+  test("settles the struck-out rows of an Excel file", async () => {
     const contents = await load(finding("struck-rows.xlsx"));
     const sheets = setSheets({}, ["Production", "Staging", "Development"]);
     const struck = listRows(read(contents, sheets)).filter(({isStruck}) => isStruck);

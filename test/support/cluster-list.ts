@@ -1,7 +1,7 @@
 // Imports a cluster list without the CLI.
 
+import type {FleetSource} from "../../src/importers/fleet/fleet-file.js";
 import type {ImportedFleet} from "../../src/importers/fleet/imported-fleet.js";
-import type {FleetSource} from "../../src/importers/fleet/workbook.js";
 import type {ScenarioFieldImportResult} from "../../src/importers/list-field.js";
 import {importScenarioFieldFromFile} from "../../src/importers/lists.js";
 import type {InventoryImportOptions} from "../../src/importers/table/list.js";

@@ -7,6 +7,7 @@ import type {InventoryImportOptions} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables, quoteHeadings} from "../table/messages.js";
 import {PLACEHOLDER} from "./columns.js";
 import {SIZE_FIELDS} from "./count-columns.js";
+import type {FleetFile} from "./fleet-file.js";
 import {isStandard, type MappedList} from "./map-list.js";
 import {type ColumnReading, editColumns, mergeReadings, type Reading} from "./reading.js";
 import {formatReading} from "./remembered.js";
@@ -14,7 +15,6 @@ import type {OpenItem} from "./row-results.js";
 import {nameColumn} from "./sheet-layout.js";
 import {findRowFilter, RETIRED, toStatus} from "./status.js";
 import type {FleetPart} from "./targets.js";
-import type {FleetFile} from "./workbook.js";
 
 export interface CarriedReading {
   readonly file: FleetFile;

@@ -31,6 +31,7 @@ import {getSelfManagedControlPlaneMachines} from "./cluster-rows.js";
 import type {Column} from "./columns.js";
 import {formatControlPlaneType} from "./control-plane-types.js";
 import {checkTotals, listUnusedCounts} from "./doubts.js";
+import type {FleetFile} from "./fleet-file.js";
 import type {ClusterEntry, ClusterList} from "./fleet-rows.js";
 import {tabulateClusters} from "./fleet-rows.js";
 import {describeImportedFleet, type ImportedFleet} from "./imported-fleet.js";
@@ -39,7 +40,6 @@ import type {FleetRow} from "./reshape.js";
 import {placeClusters} from "./sites.js";
 import {restoreSpreadRows} from "./spread-rows.js";
 import {type FleetPart, readTargets} from "./targets.js";
-import type {FleetFile} from "./workbook.js";
 
 export interface ClusterListResult extends InventoryImportResult<ClusterProfile[]> {
   readonly settings?: ScenarioInput;

@@ -31,7 +31,7 @@ export function proposeRows(
     for (const row of rows) proposed.set(row, {meaning: "skip", reason});
   }
 
-  // In a workbook, a line through a row can also mean that its task is done.
+  // In an Excel file, a line through a row can also mean that its task is done.
   for (const row of source.rows)
     if (row.isStruck && !proposed.has(row)) proposed.set(row, {meaning: "open", reason: "it is struck out"});
   return Object.fromEntries(

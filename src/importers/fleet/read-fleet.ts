@@ -13,6 +13,7 @@ import type {Account, Grid, GridRow, OpenItem, RowResult} from "./account.js";
 import {applyReading, type Ledger, type ReadableTable} from "./apply-reading.js";
 import {carryOver, openNewValues, toRemembered} from "./carry-over.js";
 import {convertParts} from "./clusters.js";
+import {type FleetFile, type FleetSource, mapFleetFile} from "./fleet-file.js";
 import {createManagedMarker} from "./managed.js";
 import {describeUncountable, type MappedList, parseFleetTable, type SheetSource} from "./map-list.js";
 import {proposeColumns, proposeCorrections} from "./propose.js";
@@ -22,7 +23,6 @@ import {mergeSpellings, toRegionName} from "./region-spellings.js";
 import {recallReading} from "./remembered.js";
 import {getNumber, nameColumn} from "./sheet-layout.js";
 import type {FleetPart} from "./targets.js";
-import {type FleetFile, type FleetSource, mapFleetFile} from "./workbook.js";
 
 /**
  * Returns the function that reads a list with some edits. An edit to a row or a value reuses the proposal. The function

@@ -1,4 +1,4 @@
-// Compares the sheets of a workbook: which share a header, and which repeat or add to the clusters of others.
+// Compares the sheets of an Excel file: which share a header, and which repeat or add to the clusters of others.
 
 import {greatest, groups, sum} from "d3-array";
 import {normalizeColumnHeading} from "../table/column-mapping.js";

@@ -10,11 +10,11 @@ import type {InventoryImportOptions} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables} from "../table/messages.js";
 import {readLabel} from "../table/total-labels.js";
 import type {Account, Grid, GridRow, OpenItem} from "./account.js";
+import type {FleetSource} from "./fleet-file.js";
 import {formatFlag} from "./open-items.js";
 import {openFleetList} from "./read-fleet.js";
 import {editColumns, type Meaning, mergeReadings, type Reading, setField, setMeaning, TOTAL_ROW} from "./reading.js";
 import {toStatus} from "./status.js";
-import type {FleetSource} from "./workbook.js";
 
 /** A flag cannot have an equals sign in a heading or value. */
 const toKey = (text: string): string => normalizeColumnHeading(text).replaceAll("=", "");

@@ -70,7 +70,7 @@ export function getPurchaseSettings({hosts, server}: ScenarioInput): ScenarioInp
 
 /**
  * Returns the options that recognize a price book or a vendor quote by its header row. They are used to pick the right
- * sheet of an Excel workbook.
+ * sheet of an Excel file.
  */
 export function buildPriceTableParseOptions(
   tables: InventoryImportLookupTables,

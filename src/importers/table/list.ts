@@ -48,7 +48,7 @@ export interface ImportChoices {
   readonly columns?: FieldIdByColumnHeading | undefined;
   /** The rule for the cells of a cluster list that are not plain numbers, by their heading. */
   readonly cells?: Readonly<Record<string, string>> | undefined;
-  /** The sheets of a workbook to read. */
+  /** The sheets of an Excel file to read. */
   readonly sheets?: readonly string[] | undefined;
   /** The encoding of a file that is not Unicode. */
   readonly encoding?: string | undefined;

@@ -1,4 +1,4 @@
-// Combines the sheets of a workbook that have the same header into one table.
+// Combines the sheets of an Excel file that have the same header into one table.
 
 import type {DecodedSheet, DecodedTableText} from "../../lib/common/text/files.js";
 import {describeSheets, findSheet} from "../../lib/common/text/sheets.js";

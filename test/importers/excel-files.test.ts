@@ -1,4 +1,4 @@
-// Checks which sheets of a workbook are read, how legacy encodings are found, and that a plan remembers the choices.
+// Checks which sheets of an Excel file are read, how legacy encodings are found, and that a plan remembers the choices.
 
 import {writeFileSync} from "node:fs";
 import {join} from "node:path";
@@ -16,8 +16,8 @@ function save(name: string, contents: string | Uint8Array): string {
   return path;
 }
 
-/** Writes a workbook whose sheets are given as CSV with "|" between the rows. */
-async function workbook(sheets: Readonly<Record<string, string>>, hidden = ""): Promise<string> {
+/** Writes an Excel file whose sheets are given as CSV with "|" between the rows. */
+async function writeSheets(sheets: Readonly<Record<string, string>>, hidden = ""): Promise<string> {
   const toCell = (text: string) => (/^\d+$/.test(text) ? Number(text) : text);
   const all = Object.entries(sheets).map(([sheet, text]) => ({
     sheet,
@@ -55,23 +55,23 @@ describe("sheets with one header", () => {
       22
     ]
   ])("can have %s", async (_, sheets, clusters, machines) => {
-    const {fleet, said} = await importFleet(await workbook(sheets));
+    const {fleet, said} = await importFleet(await writeSheets(sheets));
     expect(fleet, said).toMatchObject({clusters, machines});
     expect(said).not.toMatch(/did not read|total row gives/);
   });
 
   test("give their names as a column", async () => {
-    const path = await workbook({Leeds: "Cluster,Nodes|prod,4|dev,3", Oslo: "Cluster,Nodes|prod,9"});
+    const path = await writeSheets({Leeds: "Cluster,Nodes|prod,4|dev,3", Oslo: "Cluster,Nodes|prod,9"});
     expect((await importFleet(path)).fleet?.regions).toEqual({Leeds: 2, Oslo: 1});
   });
 
   test("name the sheet of an invalid cell", async () => {
-    const path = await workbook({Red: red, Blue: blue.replace("7", "TBD")});
+    const path = await writeSheets({Red: red, Blue: blue.replace("7", "TBD")});
     expect((await importFleet(path)).said).toContain('row 3 of "Blue", column Nodes');
   });
 
   test("are one list of hosts", async () => {
-    const path = await workbook({A: "Host,Cores,RAM|a,32,512", B: "Host,Cores,RAM|b,32,512", C: "Who|Ann"});
+    const path = await writeSheets({A: "Host,Cores,RAM|a,32,512", B: "Host,Cores,RAM|b,32,512", C: "Who|Ann"});
     const {scenario, said} = await importList("existing-hosts", path);
     expect([scenario?.ownHosts.hosts, said]).toEqual([2, expect.stringContaining('did not read the sheet "C"')]);
   });
@@ -85,7 +85,7 @@ describe("another sheet", () => {
     ["Sizes", "Label,Nodes|S,3|M,6", ""],
     ["Read me", "Ask Ann before you edit this", ""]
   ])("such as %s is named, and not added", async (name, text, reason) => {
-    const {fleet, said} = await importFleet(await workbook({[name]: text, Red: red, Blue: blue}, "Secret"));
+    const {fleet, said} = await importFleet(await writeSheets({[name]: text, Red: red, Blue: blue}, "Secret"));
     expect(fleet, said).toMatchObject({clusters: 4, machines: 25});
     expect(said).toMatch(new RegExp(`did not read the sheet "${name}".*${reason}`));
   });
@@ -103,11 +103,11 @@ describe("another sheet", () => {
       ["8/50", "4/25", "2/13", "2/12"]
     ]
   ])("with %s is open, and the printed flags settle it", async (_, sheets, totals) => {
-    expect(await tryFlags(await workbook(sheets))).toEqual(totals);
+    expect(await tryFlags(await writeSheets(sheets))).toEqual(totals);
   });
 
   test("of clusters gives their pools a region and a control plane", async () => {
-    const path = await workbook({
+    const path = await writeSheets({
       Clusters: "Cluster,Site,Masters|a,Leeds,1|b,Oslo,5|c,Oslo,3",
       Pools: "Cluster,Pool,Nodes|a,x,4|a,y,2|b,x,9"
     });
@@ -117,7 +117,7 @@ describe("another sheet", () => {
   });
 
   test("must exist to be chosen", async () => {
-    const {said} = await importFleet(await workbook({Red: red, Blue: blue}), "--sheets", "Green");
+    const {said} = await importFleet(await writeSheets({Red: red, Blue: blue}), "--sheets", "Green");
     expect(said).toContain('has no data in a sheet "Green". Its sheets are "Red" and "Blue"');
   });
 });
@@ -168,7 +168,7 @@ describe("a plan remembers", () => {
   };
 
   test("the sheets", async () => {
-    const {fleet, said} = await reimport(await workbook({Red: red, Blue: blue}), "--sheets", "blue");
+    const {fleet, said} = await reimport(await writeSheets({Red: red, Blue: blue}), "--sheets", "blue");
     expect([fleet?.machines, said]).toEqual([12, expect.stringContaining('did not read the sheet "Red"')]);
   });
 

@@ -1,4 +1,4 @@
-// Decides which sheets of a workbook list the fleet, and accounts for every other one.
+// Decides which sheets of an Excel file list the fleet, and accounts for every other one.
 
 import {sort, sum} from "d3-array";
 import type {DecodedSheet, DecodedTableText} from "../../lib/common/text/files.js";
@@ -30,7 +30,7 @@ import {isOutOfService} from "./status.js";
 
 export type FleetSource = ListSource | DecodedTableText;
 
-/** The tables of a file that list the fleet. Only a workbook can have several, if its sheets have different headers. */
+/** The tables of a file that list the fleet. An Excel file has several if its sheets have different headers. */
 export interface FleetFile {
   readonly lists: readonly MappedList[];
   /** The sheets that are read, each with the list that has its rows. A sheet that only adds columns has none. */
@@ -60,14 +60,14 @@ export function mapFleetFile(
   options: InventoryImportOptions
 ): FleetFile {
   const decoded = typeof contents !== "string" && "text" in contents ? contents : undefined;
-  if (decoded?.sheets) return mapWorkbook(decoded.sheets, parse, tables, options);
+  if (decoded?.sheets) return mapSheets(decoded.sheets, parse, tables, options);
 
   const table = parse({name: "", contents: decoded?.text ?? (contents as ListSource), struckRows: decoded?.struckRows});
   const list = mapFleetTable(table, tables, options);
   return {lists: [list], sheets: [{name: "", table, list}], notes: decoded?.notes ?? []};
 }
 
-function mapWorkbook(
+function mapSheets(
   all: readonly DecodedSheet[],
   parse: SheetParser,
   tables: InventoryImportLookupTables,
