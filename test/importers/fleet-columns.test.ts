@@ -36,7 +36,9 @@ describe("a count", () => {
     [lines("Cluster,Nodes Jan,Nodes Feb|a,4,8"), ["1/4", "1/8"]],
     [lines("Cluster,Nodes (2026),Nodes (2027)|a,4,8"), ["1/4", "1/8"]],
     [lines("Cluster,Masters,Workers now,GPU workers now,Workers 2028,GPU workers 2028|a,3,4,1,8,2"), ["1/7", "1/8"]],
-    [lines("Cluster,Nodes,Nodes|a,4,8"), ["1/4", "1/8"]]
+    [lines("Cluster,Nodes,Nodes|a,4,8"), ["1/4", "1/8"]],
+    [lines("Cluster,Masters,Workers,of which GPU nodes|a,3,4,1"), ["1/7"]],
+    [lines("Cluster,Nodes|a,3 masters + 9 nodes"), ["1/12"]]
   ])("is open in %j, and the printed flags settle it", async (source, totals) => {
     expect(await tryFlags(source)).toEqual(expect.arrayContaining(totals));
   });
@@ -178,7 +180,8 @@ describe("a status", () => {
   const list = lines("Cluster,Status,Nodes|a,Live,4|b,Planned,9|c,Retired,5|d,Degraded,3|Total,,21");
 
   test("that may not be in service is open", async () => {
-    expect(await tryFlags(list)).toEqual(["3/16", "2/7"]);
+    expect(await tryFlags(list.replace("Degraded", "Live"))).toEqual(["3/16", "2/7"]);
+    expect(await tryFlags(list.replace("Planned", "Live"))).toEqual(["3/16", "2/13"]);
     expect((await importList("classes", list)).said).toContain('(--cells "Status:Planned=skip")');
   });
 
@@ -197,6 +200,42 @@ describe("a status", () => {
     ["Cluster,Nodes,Deleted at|a,4,|b,9,2025-03-01|c,5,2099-01-01", 9]
   ])("in %j needs no answer", async (text, machines) => {
     expect((await importFleet(lines(text))).fleet?.machines).toBe(machines);
+  });
+});
+
+describe("a mark in another cell", () => {
+  test.each([
+    "Cluster,Nodes|a,4|b (retired),9",
+    "Cluster,Nodes|a,4|b_DECOM,9",
+    "Cluster,Nodes|a,4|~~b~~,9",
+    "Cluster,Nodes|a,4|b [planned],9",
+    "Cluster,Nodes|a,4|b,9 (retired)",
+    "Cluster,Site,Nodes|a,Leeds,4|b,York (closed),9",
+    "Cluster,Nodes,Notes|a,4,|b,9,was retired in May",
+    "Cluster,Nodes,State|a,4,|b,9,Decom"
+  ])("leaves its row open in %j", async (text) => {
+    expect(await tryFlags(lines(text))).toEqual(["2/13", "1/4"]);
+  });
+
+  test("leaves a row open if few have a date, and its own has passed", async () => {
+    const text = lines("Cluster,Nodes,Retirement date|a,1,|b,9,2025-03-01|c,1,2099-01-01|d,1,|e,1,");
+    expect(await tryFlags(text)).toEqual(["5/13", "4/4"]);
+  });
+
+  test("leaves a pool open", async () => {
+    expect(await tryFlags(lines("Cluster,Pool,Nodes|a,x,4|a,y (deleted),9"))).toEqual(["1/16", "1/7"]);
+  });
+
+  test.each(["Cluster,Nodes|preview,4|enclosed,9", "Cluster,Nodes,Notes|a,4,|b,9,upgrade planned"])(
+    "is not seen in %j",
+    async (text) => {
+      expect((await importFleet(lines(text))).fleet?.machines).toBe(13);
+    }
+  );
+
+  test("is settled for the whole column by a rule", async () => {
+    const {fleet} = await importFleet(lines("Cluster,Nodes|closed-loop-1,4|closed-loop-2,9"), "--cells", "Cluster=all");
+    expect(fleet?.machines).toBe(13);
   });
 });
 

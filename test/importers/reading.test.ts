@@ -4,6 +4,7 @@ import {readdirSync, readFileSync} from "node:fs";
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
 import type {Account} from "../../src/importers/fleet/account.js";
+import type {FleetSource} from "../../src/importers/fleet/fleet-file.js";
 import {openFleetList} from "../../src/importers/fleet/read-fleet.js";
 import {
   mergeReadings,
@@ -16,7 +17,6 @@ import {
   setSheets,
   setTransposed
 } from "../../src/importers/fleet/reading.js";
-import type {FleetSource} from "../../src/importers/fleet/workbook.js";
 import {buildInventoryParseOptions} from "../../src/importers/table/list.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {validateScenario} from "../../src/lib/inputs/scenario/file.js";
@@ -228,13 +228,25 @@ describe("an edit", () => {
     expect(read(lines("Ding,a,b|Kisten,4,9"), edits).totals).toEqual({clusters: 2, machines: 13});
   });
 
-  test("settles the struck-out rows of a workbook", async () => {
+  test("settles the struck-out rows of an Excel file", async () => {
     const contents = await load(finding("struck-rows.xlsx"));
     const sheets = setSheets({}, ["Production", "Staging", "Development"]);
     const struck = listRows(read(contents, sheets)).filter(({isStruck}) => isStruck);
     expect(struck.map(({result}) => result.state)).toEqual(Array(5).fill("open"));
 
     const edits = struck.reduce((all, {key = ""}) => setRowCounted(all, key, false), sheets);
+    expect(read(contents, edits).totals).toEqual({clusters: 46, machines: 702});
+  });
+
+  test("settles the clusters whose names say that they are retired", async () => {
+    const contents = await load(finding("retired-names.xlsx"));
+    const sheets = setSheets({}, ["Production", "Staging", "Development"]);
+    const account = read(contents, sheets);
+    const open = listRows(account).filter(({result}) => result.state === "open");
+    expect(open.map(({cells}) => cells[0])).toEqual(Array(5).fill(expect.stringContaining("(retired)")));
+    expect(account.finish).toThrow("may or may not be in service");
+
+    const edits = open.reduce((all, {key = ""}) => setRowCounted(all, key, false), sheets);
     expect(read(contents, edits).totals).toEqual({clusters: 46, machines: 702});
   });
 

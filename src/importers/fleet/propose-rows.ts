@@ -21,7 +21,7 @@ export function proposeRows(
   keys: readonly string[]
 ): Reading["rows"] {
   const proposed = new Map<Row, RowReading>();
-  const filters = isToolOutput || source.isFromObjects ? [] : [findStruck, findUnbuilt, findOtherDates, findRepeats];
+  const filters = isToolOutput || source.isFromObjects ? [] : [findUnbuilt, findOtherDates, findRepeats];
   for (const filter of [() => ({rows: [...totalRows], reason: TOTAL_ROW}), ...filters]) {
     const {rows = [], reason} =
       filter(
@@ -31,7 +31,7 @@ export function proposeRows(
     for (const row of rows) proposed.set(row, {meaning: "skip", reason});
   }
 
-  // In a workbook, a line through a row can also mean that its task is done.
+  // In an Excel file, a line through a row can also mean that its task is done.
   for (const row of source.rows)
     if (row.isStruck && !proposed.has(row)) proposed.set(row, {meaning: "open", reason: "it is struck out"});
   return Object.fromEntries(
@@ -41,11 +41,6 @@ export function proposeRows(
     })
   );
 }
-
-const findStruck = (rows: readonly Row[]): LeftOut => ({
-  rows: rows.filter(({cells}) => cells.find(Boolean)?.startsWith("~~")),
-  reason: "it is struck out"
-});
 
 /** Finds the rows that have no size today, and are either planned or have a count for a later date. */
 function findUnbuilt(rows: readonly Row[], set: ColumnSet): LeftOut {

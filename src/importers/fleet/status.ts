@@ -7,14 +7,19 @@ import {isEnvironment, toWords} from "./headings.js";
 
 const IN_SERVICE =
   /^(?:active|live|running|ready|healthy|ok|up|updating|online|available|provisioned|succeeded|operational|installed|deployed|(?:in )?(?:production|prod|service|use|betrieb)|aktiv|acti[fv]o?|ativo|powered ?on|yes|y|true|ja|x)$/i;
-/** Matches a passing condition of a cluster that exists. */
-const UNWELL =
-  /^(?:(?:not ?|un)(?:ready|healthy|available|reachable|known)|degraded|error|failed|warning|offline|down|stopped|(?:in )?maintenance|(?:upgrad|provision|reconcil|scal|creat)ing)\b/i;
 const NO = /^(?:no|n|false|nein)$/i;
 export const RETIRED =
   /^(?:decommissioned|decomm?(?:'?e?d)?|retired|deleted|destroyed|terminated|removed|cancell?ed|closed|abgebaut)\b/i;
 export const PLANNED =
   /^(?:planned|proposed|future|requested|pending|on order|not (?:yet )?built|to be built|geplant|pr[eé]v[iu]\w*)\b/i;
+
+/** Returns whether a cell of any column marks its row, as "web-1 (retired)", "web_2_decom" and "Leeds (planned)" do. */
+export function mayBeOutOfService(cell: string): boolean {
+  const words = cell.split(/[^\p{L}']+/u);
+  // A name such as "preview" or a note on planned work does not say that the cluster itself is planned.
+  const remarks = cell.split(/[([]/).slice(1);
+  return words.some((word) => RETIRED.test(word)) || remarks.some((remark) => PLANNED.test(remark));
+}
 
 /** A column with more values holds remarks. */
 export const MAX_STATUSES = 10;
@@ -34,8 +39,6 @@ export const isStatusCell = (cell: string): boolean => IN_SERVICE.test(cell) || 
 /** Returns whether a text, such as the name of a sheet, marks clusters that are retired or not yet built. */
 export const isOutOfService = (text: string): boolean =>
   RETIRED.test(text) || PLANNED.test(text) || toWords(text).startsWith("archiv");
-
-export const isUnwell = (cell: string): boolean => UNWELL.test(toStatus(cell));
 
 /** Returns whether a column's heading or its cells show that it holds a status. */
 export function holdsStatus(column: Column, set: ColumnSet): boolean {
@@ -57,18 +60,20 @@ const FLAG_HEADING = /^(?:(?:is |still )?active|aktiv|in (?:scope|use|service)|i
 export const MANAGEMENT = /^(?:management|mgmt|hub|local)(?: cluster)?(?: \(.*\))?$/i;
 const WORKLOAD = /^(?:workload|spoke|downstream)(?: cluster)?(?: \(.*\))?$/i;
 
+/** Returns whether a cell is a date up to today, or any date if today's is unknown. */
+export function hasPassed(cell: string, today: string | undefined): boolean {
+  const parsed = parsePartialDate(cell.slice(0, 10));
+  return "date" in parsed && (!today || parsed.date <= today);
+}
+
 /** Returns the test for the cells that leave a row out, if a column is a flag, a date of retirement or a cluster's role. */
 export function findRowFilter(
   {words, filled, isNumeric}: Column,
   set: ColumnSet,
-  today = ""
+  today?: string
 ): ((cell: string) => boolean) | undefined {
-  const hasPassed = (cell: string) => {
-    const parsed = parsePartialDate(cell.slice(0, 10));
-    return "date" in parsed && (!today || parsed.date <= today);
-  };
   if (isNumeric) return undefined;
-  if (RETIRED.test(words) && !words.includes("date")) return (cell) => isInService(cell) || hasPassed(cell);
+  if (RETIRED.test(words) && !words.includes("date")) return (cell) => isInService(cell) || hasPassed(cell, today);
   if (set.find("node") && words === "template") return (cell) => cell.toLowerCase() === "true";
   // The management clusters are what Headroom sizes, and not part of the fleet.
   if (!set.find("node") && filled.some((cell) => WORKLOAD.test(cell))) return (cell) => MANAGEMENT.test(cell);
