@@ -86,14 +86,14 @@ interface DocumentKind {
 }
 
 const SAVE_AS_TABLE_ADVICE = "Save it as .xlsx or CSV";
-const workbook: DocumentKind = {name: "an Excel workbook"};
+const workbook: DocumentKind = {name: "an Excel file"};
 const zip: DocumentKind = {name: "a ZIP archive", remedy: "Extract it and use the file inside"};
 const encrypted: DocumentKind = {name: "password-protected", remedy: "Save a copy without a password"};
 
 /** Maps the name of a file inside a ZIP archive to the document type that it identifies. */
 const documentKindsByZipEntry: Readonly<Record<string, DocumentKind>> = {
   "xl/workbook.xml": workbook,
-  "xl/workbook.bin": {name: "a binary Excel workbook (.xlsb)", remedy: SAVE_AS_TABLE_ADVICE},
+  "xl/workbook.bin": {name: "a binary Excel file (.xlsb)", remedy: SAVE_AS_TABLE_ADVICE},
   "mimetypeapplication/vnd.oasis.opendocument": {name: "an OpenDocument file (.ods)", remedy: SAVE_AS_TABLE_ADVICE},
   "Index/Document.iwa": {name: "a Numbers document", remedy: "Export it as .xlsx or CSV"},
   "word/document.xml": {name: "a Word document", remedy: "Copy the table into a spreadsheet and save it as CSV"}
@@ -106,7 +106,7 @@ function detectDocumentKind(bytes: Uint8Array): DocumentKind | undefined {
   if (start === "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1")
     return decodeLatin1(bytes).includes("E\0n\0c\0r\0y\0p\0t\0e\0d\0P\0a\0c\0k\0a\0g\0e")
       ? encrypted
-      : {name: "a legacy Excel workbook (.xls)", remedy: SAVE_AS_TABLE_ADVICE};
+      : {name: "a legacy Excel file (.xls)", remedy: SAVE_AS_TABLE_ADVICE};
 
   if (!start.startsWith("PK\x03\x04")) return undefined;
   const content = decodeLatin1(bytes);

@@ -39,7 +39,7 @@ export function describeSheets(
   const unread = new Map<string | undefined, DecodedSheet[]>();
   for (const sheet of all) {
     if (used.includes(sheet) || sheet.status === "joined") continue;
-    const reason = reasons.get(sheet) ?? (sheet.isHidden ? "the workbook hides the data" : undefined);
+    const reason = reasons.get(sheet) ?? (sheet.isHidden ? "the Excel file hides the data" : undefined);
     unread.set(reason, [...(unread.get(reason) ?? []), sheet]);
   }
   return [

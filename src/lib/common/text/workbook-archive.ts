@@ -1,4 +1,4 @@
-// Unzips an Excel workbook within the size limits, and rewrites its XML so that the XLSX library loses no information.
+// Unzips an Excel file within the size limits, and rewrites its XML so that the XLSX library loses no information.
 
 import {strFromU8, strToU8, type UnzipFileInfo, unzipSync, zipSync} from "fflate";
 import readSheets, {type Sheet} from "read-excel-file/universal";
@@ -64,14 +64,14 @@ export function unzipFiles(bytes: Uint8Array, filter: (file: UnzipFileInfo) => b
   try {
     return unzipSync(bytes, {filter});
   } catch {
-    throw new Error("is a damaged or incomplete Excel workbook. Save it again in Excel");
+    throw new Error("is a damaged or incomplete Excel file. Save it again in Excel");
   }
 }
 
 export function rejectOversize(bytes: number, maxBytes?: number): void {
   const problem = findFileTooLargeError(bytes, maxBytes);
   if (problem)
-    throw new Error(`is an Excel workbook whose uncompressed size ${problem}. Save the sheet that you need as CSV`);
+    throw new Error(`is an Excel file whose uncompressed size ${problem}. Save the sheet that you need as CSV`);
 }
 
 /**
@@ -91,7 +91,7 @@ export async function readAllSheets(files: WorkbookFiles, {keepsDollarSigns}: Ta
   try {
     return await readSheets(zipSync(Object.fromEntries(entries), {level: 0}).buffer as ArrayBuffer);
   } catch (error) {
-    throw new Error(`is an Excel workbook that cannot be read: ${getErrorMessage(error)}`);
+    throw new Error(`is an Excel file that cannot be read: ${getErrorMessage(error)}`);
   }
 }
 

@@ -33,7 +33,7 @@ const readError = (bytes: Uint8Array) =>
     (error: Error) => error.message
   );
 
-describe("Excel workbook import", () => {
+describe("Excel file import", () => {
   test("preserves dates, numbers and row positions", async () => {
     const {text, notes} = await decodeTableFile(await workbook({Fleet: fleet}), milestonesImportRules);
     expect(parseMilestonesTable(text)).toEqual({milestones});
@@ -65,7 +65,7 @@ describe("Excel workbook import", () => {
     );
     expect((await decodeTableFile(book, milestonesImportRules)).notes).toEqual([
       'used the sheet "Fleet"',
-      'did not read the sheet "old", because the workbook hides the data'
+      'did not read the sheet "old", because the Excel file hides the data'
     ]);
   });
 
@@ -170,14 +170,14 @@ describe("Excel workbook import", () => {
   test("rejects a damaged or oversized workbook", async () => {
     const bytes = await workbook({Fleet: fleet});
     expect(await readError(bytes.slice(0, -100))).toBe(
-      "is a damaged or incomplete Excel workbook. Save it again in Excel"
+      "is a damaged or incomplete Excel file. Save it again in Excel"
     );
     const far = editPart(bytes, "xl/worksheets/sheet1.xml", (xml) =>
       xml.replace("</sheetData>", '<row r="1048576"><c r="XFD1048576"><v>1</v></c></row></sheetData>')
     );
     expect(await readError(far)).toContain("has a sheet that is too large (1048576 rows by 16384 columns)");
     const large = zipSync({...unzipSync(bytes), "xl/media.xml": [new Uint8Array(64_000_000), {level: 0}]});
-    expect(await readError(large)).toMatch(/^is an Excel workbook whose uncompressed size must be at most 64 MB/);
+    expect(await readError(large)).toMatch(/^is an Excel file whose uncompressed size must be at most 64 MB/);
   });
 });
 
