@@ -1,7 +1,7 @@
 // Tells from its contents whether a file is a plan, a cluster list or a measurement, and opens it. It loads on demand.
 
 import {FileAttachment} from "observablehq:stdlib";
-import {decodeTextFile, InvalidUtf8Error, isExcelWorkbook} from "../lib/common/text/files.js";
+import {decodeTextFile, InvalidUtf8Error, isExcelFile} from "../lib/common/text/files.js";
 import {getErrorMessage} from "../lib/common/text/parse.js";
 import {type ScenarioInput, scenarioFields} from "../lib/inputs/scenario/fields.js";
 import {parseScenarioFile} from "../lib/inputs/scenario/file.js";
@@ -10,8 +10,8 @@ import type {ParsedScenarioQuery, ScenarioWithAlternatives} from "../lib/inputs/
 import {readUploadedBytes} from "./files.js";
 import {openFleetTable} from "./fleet/open.js";
 
-/** Opens a workbook, and reports any parsing errors. */
-export type OpenWorkbook = (opened: ParsedScenarioQuery, message: string) => Promise<void>;
+/** Opens a document, and reports any parsing errors. */
+export type OpenDocument = (opened: ParsedScenarioQuery, message: string) => Promise<void>;
 
 import type {HealthCheckFileInput} from "./snapshot-input.js";
 import {readSavedPriceBook, savePriceBook} from "./state/storage.js";
@@ -22,7 +22,7 @@ const LIST_FILE = /\.(?:csv|tsv|xlsx?|md)$/i;
 const MEASUREMENT = /^\ufeff?\s*headroom-cluster |^objects \d|^\S+\/v\d\w* \S+ |"fio version"|"resultType"|=> \S+ @\[/;
 
 /** Opens one file, or the several files of a health check. A file that cannot be opened is reported. */
-export async function readFiles(store: ScenarioStore, open: OpenWorkbook, files: readonly File[]): Promise<void> {
+export async function readFiles(store: ScenarioStore, open: OpenDocument, files: readonly File[]): Promise<void> {
   const [file] = files;
   if (!file) return;
 
@@ -50,7 +50,7 @@ async function readText(file: File): Promise<string | undefined> {
   if (LIST_FILE.test(file.name)) return undefined;
   const bytes = await readUploadedBytes(file);
   try {
-    return isExcelWorkbook(bytes) ? undefined : decodeTextFile(bytes);
+    return isExcelFile(bytes) ? undefined : decodeTextFile(bytes);
   } catch (error) {
     if (error instanceof InvalidUtf8Error && !/\.(?:json|ya?ml|html)$/i.test(file.name)) return undefined;
     throw error;

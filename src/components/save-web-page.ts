@@ -9,7 +9,7 @@ import {downloadFile, formatDownloadFileName} from "./files.js";
 import {reportActionFailure} from "./load-failure.js";
 import {listOptionColumns, loadSheet} from "./sheet/columns.js";
 import {loadPricesAndComputePlan} from "./state/live-plan.js";
-import {recordWorkbook} from "./state/results.js";
+import {recordDocument} from "./state/results.js";
 import {readSavedPriceBook} from "./state/storage.js";
 import type {ScenarioStore} from "./state/store.js";
 import {getTodayIsoDate} from "./state/today.js";
@@ -25,7 +25,7 @@ export async function saveWebPage(store: ScenarioStore): Promise<void> {
       loadPricesAndComputePlan(store.catalog, store.value),
       ask("forecast", store.value, {channel: "web-page"}),
       ask("caveats", store.value, {channel: "web-page"}),
-      recordWorkbook(store, "web-page"),
+      recordDocument(store, "web-page"),
       store.sheet && loadSheet(store, listOptionColumns(store), "web-page")
     ]);
     const {ownBook} = bomPlan.inputs;

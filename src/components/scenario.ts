@@ -1,8 +1,8 @@
 // Assembles a page's scenario inputs, and connects them to the URL, the keyboard and the printed page.
 
 import {listScenarioSettingsForPrintout} from "../lib/analyses/compare/assumptions.js";
+import {formatMemo, parseMemo} from "../lib/analyses/compare/document.js";
 import {parseSheet} from "../lib/analyses/compare/sheet/stored.js";
-import {formatMemo, parseMemo} from "../lib/analyses/compare/workbook.js";
 import {describeKeptCount, describeLostRecord} from "../lib/analyses/saved/count-notices.js";
 import {priceBookLabels} from "../lib/inputs/catalog/price-books.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
@@ -28,7 +28,7 @@ import {createRail} from "./scenario/rail.js";
 import {loadPlan, openLinkedPlan, reportChanges} from "./scenario/saved-plan.js";
 import {createToast} from "./scenario/toast.js";
 import {readQuery} from "./state/address.js";
-import {saveWorkbook, updateAddress} from "./state/autosave.js";
+import {saveDocument, updateAddress} from "./state/autosave.js";
 import {onProvisionalPlanSettled} from "./state/live-plan.js";
 import {previewPlan} from "./state/preview-plan.js";
 import {fetchPriceBook, loadCatalogWithPrices} from "./state/prices.js";
@@ -211,7 +211,7 @@ async function checkSimulationParameters(tables: Catalog, input: ScenarioInput):
 }
 
 function syncStoreWithUrl(store: ScenarioStore): void {
-  store.on("commit", () => saveWorkbook(store));
+  store.on("commit", () => saveDocument(store));
   onBeforeUrlChange(() => hasLinkedPlan(readQuery()) || updateAddress(store));
 
   addEventListener("pagehide", () => store.settle());

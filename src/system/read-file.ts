@@ -26,7 +26,7 @@ export function readInputFile(path: string, maxBytes = MAX_FILE_BYTES): string {
 }
 
 /**
- * Reads a table from a delimited text file, or from the workbook sheet that has the expected columns.
+ * Reads a table from a delimited text file, or from the Excel sheet that has the expected columns.
  *
  * @throws Error with a one-line message that says why the file cannot be read.
  */

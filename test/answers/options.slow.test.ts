@@ -1,8 +1,8 @@
 // Checks what the sheet, the memo and the Overview say about the options of one fleet in three distant regions.
 
 import {describe, expect, test} from "vitest";
+import {identifyDecision, isDecisionFor} from "../../src/lib/analyses/compare/document.js";
 import {buildDecisionMemo} from "../../src/lib/analyses/compare/memo.js";
-import {identifyDecision, isDecisionFor} from "../../src/lib/analyses/compare/workbook.js";
 import {findForecastMisses} from "../../src/lib/analyses/designs/assessment/requirements.js";
 import {findRemedy} from "../../src/lib/analyses/designs/options/rows.js";
 import {formatUsd} from "../../src/lib/common/text/format.js";

@@ -8,11 +8,11 @@ import {listStorageRows} from "../../src/lib/analyses/bom/storage.js";
 import {buildDecisionMemo} from "../../src/lib/analyses/compare/memo.js";
 import {findRemedy} from "../../src/lib/analyses/designs/options/rows.js";
 import {buildOverviewPageGrowthForecast} from "../../src/lib/analyses/queries/overview.js";
+import {buildPlanExcelFile} from "../../src/lib/outputs/excel-files.js";
 import {buildDecisionMemoSpreadsheetRows} from "../../src/lib/outputs/memo.js";
 import {formatSummary} from "../../src/lib/outputs/web-page/summary.js";
-import {buildPlanWorkbook} from "../../src/lib/outputs/workbooks.js";
+import {readExcelFile} from "../support/excel.js";
 import {buildLayoutSheet, buildSheet, readSheetCsv, readSlide, sumCsvRows} from "../support/sheet.js";
-import {readWorkbook} from "../support/workbook.js";
 import {type AgreementCase, referenceCases, riskyCases} from "./cases.js";
 import {type OpenPlan, openPlan} from "./user.js";
 
@@ -64,10 +64,10 @@ describe.each([
     }
   });
 
-  test("is on the slide, in the workbook and on the saved page", async () => {
+  test("is on the slide, in the Excel file and on the saved page", async () => {
     const {risk} = await plan.ask("caveats");
     const forecast = buildOverviewPageGrowthForecast(plan.forecast());
-    const {TCO = []} = await readWorkbook(await buildPlanWorkbook(plan.bom(), plan.forecast(), ""));
+    const {TCO = []} = await readExcelFile(await buildPlanExcelFile(plan.bom(), plan.forecast(), ""));
     const page = formatSummary("", {bomPlan: plan.bom(), catalog: plan.catalog, forecast, risk, today: plan.today});
 
     for (const text of [await drawSlide(plan), TCO.flat().join(" "), toPlainText(page)])
@@ -164,10 +164,10 @@ describe("the CSV files", () => {
   });
 });
 
-test("the workbook's servers sheet lists a later order that is already due", async () => {
+test("the Excel file's servers sheet lists a later order that is already due", async () => {
   const late = open(referenceCases.retailer).change({growthPercent: 80, leadMonths: 14});
   const {due} = (await late.ask("forecast")).firstOrder;
-  const [sheet = []] = Object.values(await readWorkbook(await buildPlanWorkbook(late.bom(), late.forecast(), "")));
+  const [sheet = []] = Object.values(await readExcelFile(await buildPlanExcelFile(late.bom(), late.forecast(), "")));
   const column = sheet[0]?.indexOf("Upfront (USD)") ?? -1;
 
   expect(due.length).toBeGreaterThan(0);

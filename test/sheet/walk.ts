@@ -3,10 +3,10 @@
 import {randomLcg} from "d3-random";
 import {deleteOption, getSheet, keepWhatIfAsOption, useVariant} from "../../src/components/state/options.js";
 import {ScenarioStore} from "../../src/components/state/store.js";
+import {formatComparison, parseComparison} from "../../src/lib/analyses/compare/document.js";
 import {confineEdits} from "../../src/lib/analyses/compare/sheet/edit.js";
 import {applyOption, listOwnFacts, type Sheet, updateOption} from "../../src/lib/analyses/compare/sheet/sheet.js";
 import {parseSheet} from "../../src/lib/analyses/compare/sheet/stored.js";
-import {formatComparison, parseComparison} from "../../src/lib/analyses/compare/workbook.js";
 import {listHostingChoices} from "../../src/lib/analyses/designs/candidates/providers.js";
 import {createFleet, omitUnchanged} from "../../src/lib/analyses/designs/candidates/settings.js";
 import {listArrangements} from "../../src/lib/analyses/designs/options/arrangements.js";
@@ -67,7 +67,7 @@ export function walk(seed: number, steps = 16): string[] {
   store.usePriceBooks(books);
   const sheet = () => getSheet(store);
   const listWorking = () => [...listPlans(sheet()).values()];
-  const describeWorkbook = () =>
+  const describeDocument = () =>
     JSON.stringify([
       getKey(store.value),
       getKey(store.baseline),
@@ -289,10 +289,10 @@ export function walk(seed: number, steps = 16): string[] {
       check("Reset overwrites no other option", describe(sheet().options), describe(options));
     },
     undo() {
-      const before = describeWorkbook();
+      const before = describeDocument();
       if (!edit({scrapeSeconds: 31 + log.length})) return;
       store.undo();
-      check("Undo restores every column", describeWorkbook(), before);
+      check("Undo restores every column", describeDocument(), before);
     },
     reopen() {
       if (!store.sheet) return;

@@ -8,10 +8,10 @@ import {resolvePriceBookId} from "../../src/lib/inputs/scenario/scenario.js";
 import {type BomPlan, planBom} from "../../src/lib/model/plan/bom-plan.js";
 import {buildBomTable} from "../../src/lib/outputs/tables/bom.js";
 import {formatTableCsv} from "../../src/lib/outputs/tables/table.js";
+import {readExcelFile} from "../support/excel.js";
 import {catalog, pricedCatalog} from "../support/library.js";
 import {schemaProblems} from "../support/plan-schema.js";
 import {formatVectorPlan, vectors, withoutVersion} from "../support/vectors.js";
-import {readWorkbook} from "../support/workbook.js";
 import {chooseOtherFile, downloadText, goTo, openAll, visit} from "./browser.js";
 import {TODAY} from "./clock.js";
 import {open} from "./page-load.js";
@@ -128,7 +128,7 @@ describe("BOM page downloads", () => {
   test.each([
     "?clusters=1800&machines=45000&provider=metal3&centraliseMetrics=true&oneTimeCosts=network:9000.5",
     "?clusters=400&machines=800&regions=a:0.7,b:0.3&priceBook=aws&commitment=1yr"
-  ])("the BOM table and workbook show the same costs as the Cost page for %s", async (query) => {
+  ])("the BOM table and Excel file show the same costs as the Cost page for %s", async (query) => {
     const {page, problems} = await visit(`pages/cost${query}`);
     await openAll(page, "#uncertainty");
     const figures = page.locator(".key-figures");
@@ -149,8 +149,8 @@ describe("BOM page downloads", () => {
         total
       );
 
-    const [file] = await Promise.all([page.waitForEvent("download"), chooseOtherFile(page, "Workbook (Excel)")]);
-    const cells = (await readWorkbook(readFileSync(await file.path()))).TCO?.flat() ?? [];
+    const [file] = await Promise.all([page.waitForEvent("download"), chooseOtherFile(page, "Plan (Excel)")]);
+    const cells = (await readExcelFile(readFileSync(await file.path()))).TCO?.flat() ?? [];
     const amounts = cells.flatMap((cell) => (typeof cell === "number" ? Math.round(cell) : []));
     expect(amounts).toEqual(expect.arrayContaining([upfront, monthly, tco, budget]));
     expect(problems).toEqual([]);
@@ -224,9 +224,9 @@ describe("BOM page downloads", () => {
     expect(await page.getByLabel("license, management plane (USD").inputValue()).toBe("6");
   });
 
-  test("the workbook and the request for quote download as Excel files", async () => {
+  test("the plan and the request for quote download as Excel files", async () => {
     const {page, problems} = await visit("pages/bill?clusters=60");
-    for (const name of ["Request for quote (Excel)", "Workbook (Excel)"]) {
+    for (const name of ["Request for quote (Excel)", "Plan (Excel)"]) {
       const [file] = await Promise.all([page.waitForEvent("download"), chooseOtherFile(page, name)]);
       expect(readFileSync(await file.path(), "latin1")).toMatch(/^PK/);
     }

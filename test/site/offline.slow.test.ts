@@ -128,7 +128,7 @@ describe("recovery without a reload", () => {
 
 describe("after another release replaces the site's files", () => {
   test.each<[string, (page: Page) => Promise<void>]>([
-    ["the Excel workbook", (page) => chooseOtherFile(page, "Workbook (Excel)")],
+    ["the Excel file", (page) => chooseOtherFile(page, "Plan (Excel)")],
     ["Save as web page", (page) => chooseFromFileMenu(page, "Save as web page")]
   ])("%s offers to reload the page", async (_, download) => {
     const {page} = await visit("pages/bill?clusters=300");

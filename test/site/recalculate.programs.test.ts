@@ -5,7 +5,7 @@ import {join} from "node:path";
 import {pathToFileURL} from "node:url";
 import {strFromU8, strToU8, unzipSync, zipSync} from "fflate";
 import {afterAll, expect, test} from "vitest";
-import {readWorkbook} from "../support/workbook.js";
+import {readExcelFile} from "../support/excel.js";
 import {totalsOnScreen} from "./bom-totals.js";
 import {openAll, visit} from "./browser.js";
 import {waitForCurrentResults} from "./rendering.js";
@@ -32,16 +32,16 @@ const toCents = (rows: readonly unknown[][] = []) =>
 test.each([
   ["clusters=700&hosts=new&centraliseMetrics=true&regions=Frankfurt,Dublin&currency=EUR:0.92", "EUR"],
   ["clusters=140&provider=aws", "USD"]
-])("LibreOffice calculates the totals on screen from the workbook of %s", async (query, code) => {
+])("LibreOffice calculates the totals on screen from the Excel file of %s", async (query, code) => {
   const {page} = await visit(`pages/bill?${query}`);
   await waitForCurrentResults(page);
   await openAll(page, "#observablehq-main .menu");
   const [download] = await Promise.all([
     page.waitForEvent("download"),
-    page.getByRole("button", {name: "Workbook (Excel)"}).first().click()
+    page.getByRole("button", {name: "Plan (Excel)"}).first().click()
   ]);
   const exported = readFileSync(await download.path());
-  const [stored, calculated] = await Promise.all([exported, recalculate(exported)].map(readWorkbook));
+  const [stored, calculated] = await Promise.all([exported, recalculate(exported)].map(readExcelFile));
 
   const [headings = [], ...rows] = calculated?.BOM ?? [];
   const costs = ["Upfront", "Monthly", "Amortized monthly"].map((name) => `${name} (${code})`);

@@ -27,7 +27,7 @@ export interface SheetColumn {
   readonly change: string;
   readonly isSelected: boolean;
   readonly isRecommended: boolean;
-  /** Whether the workbook stores it. Any other column is a suggestion, or the only plan. */
+  /** Whether the document stores it. Any other column is a suggestion, or the only plan. */
   readonly isOption: boolean;
 }
 

@@ -2,7 +2,7 @@
 
 import {createPlanDownloadButton} from "../download.js";
 import {createDownloadMenu} from "../files.js";
-import {createWorkbookDownloadButton} from "../plan-workbook.js";
+import {createExcelDownloadButton} from "../plan-excel.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {createPurchaseListButton} from "./export-button.js";
 import {createQuoteDownloadButton} from "./quote-button.js";
@@ -10,7 +10,7 @@ import {createQuoteDownloadButton} from "./quote-button.js";
 export function createBomDownloadMenu(): HTMLElement {
   return createDownloadMenu(
     createPurchaseListButton(),
-    createWorkbookDownloadButton(),
+    createExcelDownloadButton(),
     createQuoteDownloadButton("Request for quote (Excel): for vendors, without prices"),
     createPlanDownloadButton("Plan (JSON): all results, for scripts", "plan", "json", async (plan, catalog) => {
       const {buildPlanFile, formatPlanJson} = await import("../../lib/outputs/plan-file.js");

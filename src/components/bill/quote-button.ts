@@ -6,10 +6,10 @@ import {loadPurchaseOrderDescriptions} from "../order-texts.js";
 
 export function createQuoteDownloadButton(title: string): HTMLElement {
   return createPlanDownloadButton(title, "quote", "xlsx", async (plan, catalog) => {
-    const [{buildQuoteRequestWorkbook}, texts] = await Promise.all([
-      import("../../lib/outputs/workbooks.js"),
+    const [{buildQuoteRequestExcelFile}, texts] = await Promise.all([
+      import("../../lib/outputs/excel-files.js"),
       loadPurchaseOrderDescriptions()
     ]);
-    return buildQuoteRequestWorkbook(computeMonthlyGrowthForecastSync(plan, catalog), texts);
+    return buildQuoteRequestExcelFile(computeMonthlyGrowthForecastSync(plan, catalog), texts);
   });
 }

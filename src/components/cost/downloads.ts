@@ -2,7 +2,7 @@
 
 import {createPlanDownloadButton} from "../download.js";
 import {createDownloadMenu} from "../files.js";
-import {createWorkbookDownloadButton} from "../plan-workbook.js";
+import {createExcelDownloadButton} from "../plan-excel.js";
 
 export function createCostDownloadMenu(): HTMLElement {
   return createDownloadMenu(
@@ -10,6 +10,6 @@ export function createCostDownloadMenu(): HTMLElement {
       const {formatCostCsv} = await import("../../lib/outputs/cost.js");
       return formatCostCsv(plan.ordered, catalog, link);
     }),
-    createWorkbookDownloadButton()
+    createExcelDownloadButton()
   );
 }

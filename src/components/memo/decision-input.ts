@@ -1,7 +1,7 @@
 // Creates the memo's text boxes: the decision that it requests, and the rationale. In print, each is a paragraph.
 
 import {MAX_DECISION_RATIONALE_LENGTH} from "../../lib/analyses/compare/comparison.js";
-import {identifyDecision, isDecisionFor, type MemoText} from "../../lib/analyses/compare/workbook.js";
+import {identifyDecision, isDecisionFor, type MemoText} from "../../lib/analyses/compare/document.js";
 import {createButton, el, setText} from "../dom.js";
 import {findScenarioStore, getScenarioStore} from "../page-scenario.js";
 import {readTabStorage, writeTabStorage} from "../state/browser-storage.js";
@@ -16,7 +16,7 @@ export interface DecisionInput {
 }
 
 /**
- * Creates the text box. It follows the plan until the user edits it, and their text then joins the workbook. That text
+ * Creates the text box. It follows the plan until the user edits it, and their text then joins the document. That text
  * is set aside while the plan calls for another request, because it would ask for the wrong amount.
  */
 export function createDecisionInput(): DecisionInput {

@@ -39,8 +39,8 @@ export function createMemoDownloadButtons(
         openFacts: await listOpenFacts()
       }
     );
-  const workbook = async () =>
-    (await import("../../lib/outputs/workbooks.js")).buildSingleSheetWorkbook("Decision memo", await cells());
+  const excelFile = async () =>
+    (await import("../../lib/outputs/excel-files.js")).buildSingleSheetExcelFile("Decision memo", await cells());
 
   const options = {source: forecast};
   return el(
@@ -48,7 +48,7 @@ export function createMemoDownloadButtons(
     "row screen-only",
     createButton("Print or save as PDF", printCompletePage, "primary"),
     createDownloadMenu(
-      createPlanDownloadButton("Memo (Excel)", "memo", "xlsx", workbook, options),
+      createPlanDownloadButton("Memo (Excel)", "memo", "xlsx", excelFile, options),
       createPlanDownloadButton("Memo (CSV)", "memo", "csv", async () => formatDecisionMemoCsv(await cells()), options),
       ...Object.values(createSheetFiles(listLayoutColumns, "options", "Options"))
     )

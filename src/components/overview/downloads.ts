@@ -5,12 +5,12 @@ import type {BomPlan} from "../../lib/model/plan/bom-plan.js";
 import {createPurchaseListButton} from "../bill/export-button.js";
 import {createPlanDownloadButton} from "../download.js";
 import {createDownloadMenu} from "../files.js";
-import {createWorkbookDownloadButton} from "../plan-workbook.js";
+import {createExcelDownloadButton} from "../plan-excel.js";
 
 export function createOverviewDownloadMenu(): HTMLElement {
   return createDownloadMenu(
     createPurchaseListButton(),
-    createWorkbookDownloadButton(),
+    createExcelDownloadButton(),
     createPlanDownloadButton("Architecture diagram (SVG)", "architecture", "svg", drawDiagram)
   );
 }

@@ -1,16 +1,16 @@
 // Builds the File menu in the site header.
 
-import {formatMemo} from "../../lib/analyses/compare/workbook.js";
+import {formatMemo} from "../../lib/analyses/compare/document.js";
 import {parseSavedScenarioQuery} from "../../lib/inputs/scenario/link.js";
 import {findResult} from "../../lib/inputs/scenario/saved-result.js";
 import {completeScenario, pickChosenFields} from "../../lib/inputs/scenario/scenario.js";
 import {createButton} from "../dom.js";
 import {createDropdownMenu, createFilePickerButton, downloadFile, formatDownloadFileName} from "../files.js";
 import {printCompletePage} from "../print.js";
-import type {OpenWorkbook} from "../read-files.js";
+import type {OpenDocument} from "../read-files.js";
 import {readLastPlan} from "../state/browser-storage.js";
 import {openOtherPlan} from "../state/live-plan.js";
-import {recordWorkbook} from "../state/results.js";
+import {recordDocument} from "../state/results.js";
 import {readSiteComparison, readSitePlan} from "../state/site-plan.js";
 import type {ScenarioStore} from "../state/store.js";
 import {isSavedWebPage} from "../state/today.js";
@@ -18,7 +18,7 @@ import {formatShareUrl, isServedLocally} from "../state/url.js";
 import {openFiles} from "./open-files.js";
 
 /** Creates the File menu. */
-export function createFileMenu(store: ScenarioStore, open: OpenWorkbook): HTMLElement {
+export function createFileMenu(store: ScenarioStore, open: OpenDocument): HTMLElement {
   const {catalog} = store;
 
   const lastLink = readLastPlan();
@@ -66,7 +66,7 @@ function createCommandMenu(title: string, ...commands: HTMLElement[]): HTMLEleme
 async function saveFile(store: ScenarioStore): Promise<void> {
   const {catalog, value} = store;
   const name = formatDownloadFileName("scenario", completeScenario(value, catalog), "json");
-  const {input, comparison} = await recordWorkbook(store, "file");
+  const {input, comparison} = await recordDocument(store, "file");
   // A saved web page has no memo, so it passes on the options that it was saved with.
   const compared = [readSiteComparison() || comparison, formatMemo(store.memo)].filter(Boolean).join("&");
   const {formatScenarioFile} = await import("../../lib/inputs/scenario/file.js");

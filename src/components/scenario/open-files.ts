@@ -1,9 +1,9 @@
 // Takes the files that the user opens or drops, on any page. The code that reads them loads on first use.
 
-import type {OpenWorkbook} from "../read-files.js";
+import type {OpenDocument} from "../read-files.js";
 import type {ScenarioStore} from "../state/store.js";
 
-export function openFiles(store: ScenarioStore, open: OpenWorkbook, files: readonly File[]): Promise<void> {
+export function openFiles(store: ScenarioStore, open: OpenDocument, files: readonly File[]): Promise<void> {
   return import("../read-files.js").then(
     ({readFiles}) => readFiles(store, open, files),
     () => store.notify("The file could not be opened. Check your connection, and then try again.")
@@ -11,7 +11,7 @@ export function openFiles(store: ScenarioStore, open: OpenWorkbook, files: reado
 }
 
 /** Opens a dropped file as File > Open file does. The health check's own box takes what is meant for it. */
-export function listenForDroppedFiles(store: ScenarioStore, open: OpenWorkbook): void {
+export function listenForDroppedFiles(store: ScenarioStore, open: OpenDocument): void {
   const onDrop = (event: DragEvent) => {
     const files = [...(event.dataTransfer?.files ?? [])];
     if (!files.length) return;

@@ -1,10 +1,10 @@
 // Opens a saved plan on the page, and reports what has changed since it was saved.
 
+import {parseComparison, parseMemo} from "../../lib/analyses/compare/document.js";
 import {editSheet} from "../../lib/analyses/compare/sheet/edit.js";
 import type {SavedCopy} from "../../lib/analyses/compare/sheet/migrate.js";
 import type {Sheet} from "../../lib/analyses/compare/sheet/sheet.js";
 import {parseSheet} from "../../lib/analyses/compare/sheet/stored.js";
-import {parseComparison, parseMemo} from "../../lib/analyses/compare/workbook.js";
 import {describeKeptCount} from "../../lib/analyses/saved/count-notices.js";
 import {isSameData} from "../../lib/common/engine/memoize-by-value.js";
 import {getDisplayCurrency} from "../../lib/common/text/currency.js";
@@ -21,7 +21,7 @@ import {previewPlan} from "../state/preview-plan.js";
 import {rememberResult} from "../state/results.js";
 import type {ScenarioStore} from "../state/store.js";
 import {getTodayIsoDate} from "../state/today.js";
-import {type ParsedScenarioUrl, writeWorkbookToUrl} from "../state/url.js";
+import {type ParsedScenarioUrl, writeDocumentToUrl} from "../state/url.js";
 import {ask} from "../workers/ask.js";
 
 /**
@@ -73,7 +73,7 @@ async function keepLinkedClusters(
 
 /**
  * Opens a file or a stored plan, and returns the problems of its baseline and options. If it has no options, those of the
- * workbook stay, and follow its plan.
+ * document stay, and follow its plan.
  */
 export async function loadPlan(
   store: ScenarioStore,
@@ -100,7 +100,7 @@ export async function loadPlan(
   });
   if (other?.result) rememberResult(store.baseline, other.result);
   if (result) rememberResult(store.value, result);
-  writeWorkbookToUrl(store);
+  writeDocumentToUrl(store);
   if (result) reportChanges(store, result, show);
   return [...problems, ...(read?.problems ?? [])];
 }
@@ -127,7 +127,7 @@ export async function reportChanges(store: ScenarioStore, saved: UnsealedResult,
   const accept = () => {
     rememberResult(input, current);
     show();
-    if (new URLSearchParams(readQuery()).has("saved")) writeWorkbookToUrl(store);
+    if (new URLSearchParams(readQuery()).has("saved")) writeDocumentToUrl(store);
   };
   const {compareWithSaved} = await import("./saved-changes.js");
   const {notice, cost} = await compareWithSaved(store, saved, current.tco, accept);

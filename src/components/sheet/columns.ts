@@ -34,7 +34,7 @@ export interface ColumnRequest extends Variant {
 export interface PageColumn extends Column {
   readonly request: ColumnRequest;
   readonly input: ScenarioInput;
-  /** The ID of the workbook's option, or `undefined` if the column is a suggestion or the only plan. */
+  /** The ID of the document's option, or `undefined` if the column is a suggestion or the only plan. */
   readonly storedId: number | undefined;
 }
 
@@ -52,7 +52,7 @@ function getFailedRegion({value}: ScenarioStore): string {
   return names.includes(chosenRegion) ? chosenRegion : (names[0] ?? "");
 }
 
-/** Lists the workbook's own options. */
+/** Lists the document's own options. */
 export const listOptionColumns = (store: ScenarioStore): ColumnRequest[] =>
   getSheet(store).options.map(({id}) => ({key: `option-${id}`, optionId: id}));
 

@@ -41,7 +41,10 @@ export function createSheetFiles(
     }),
     excel: createPlanDownloadButton(`${title} (Excel)`, fileKind, "xlsx", async () => {
       const [{buildSheetCells}, sheet] = await loadCells();
-      return (await import("../../lib/outputs/workbooks.js")).buildSingleSheetWorkbook(title, buildSheetCells(sheet));
+      return (await import("../../lib/outputs/excel-files.js")).buildSingleSheetExcelFile(
+        title,
+        buildSheetCells(sheet)
+      );
     }),
     slide: createPlanDownloadButton(`${title} as a slide (SVG)`, fileKind, "svg", async () =>
       drawSlide(await loadExportedSheet(source), describe)

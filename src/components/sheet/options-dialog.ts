@@ -1,4 +1,4 @@
-// Builds the dialog that lists the workbook's options, and offers others to add.
+// Builds the dialog that lists the document's options, and offers others to add.
 
 import {addCopy} from "../../lib/analyses/compare/sheet/migrate.js";
 import {applyOption, findOption} from "../../lib/analyses/compare/sheet/sheet.js";

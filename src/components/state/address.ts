@@ -35,7 +35,7 @@ function restoreTabQuery(): void {
   if (stored) replaceQuery(stored === "?" ? "" : stored);
 }
 
-/** Keeps the tab's workbook when Back or Forward returns to a page, or to an anchor, without loading it. */
+/** Keeps the tab's document when Back or Forward returns to a page, or to an anchor, without loading it. */
 export function followBackAndForward(): void {
   const readTab = () => readTabStorage("query") + readTabStorage("history");
   let left = "";

@@ -4,22 +4,22 @@ import {ask} from "../workers/ask.js";
 import {writeLastPlan} from "./browser-storage.js";
 import {hasResult, rememberResult} from "./results.js";
 import type {ScenarioStore} from "./store.js";
-import {formatWorkbookQuery, writeWorkbookToUrl} from "./url.js";
+import {formatDocumentQuery, writeDocumentToUrl} from "./url.js";
 
-/** Writes the workbook to the address and to browser storage, and again once a worker has its result. */
-export function saveWorkbook(store: ScenarioStore): void {
+/** Writes the document to the address and to browser storage, and again once a worker has its result. */
+export function saveDocument(store: ScenarioStore): void {
   const write = () => {
-    writeWorkbookToUrl(store);
-    writeLastPlan(formatWorkbookQuery(store));
+    writeDocumentToUrl(store);
+    writeLastPlan(formatDocumentQuery(store));
   };
   write();
   recordMissing(store, write);
 }
 
-/** Writes the workbook to the address alone, and again once a worker has its result. */
+/** Writes the document to the address alone, and again once a worker has its result. */
 export function updateAddress(store: ScenarioStore): void {
-  writeWorkbookToUrl(store);
-  recordMissing(store, () => writeWorkbookToUrl(store));
+  writeDocumentToUrl(store);
+  recordMissing(store, () => writeDocumentToUrl(store));
 }
 
 function recordMissing(store: ScenarioStore, write: () => void): void {

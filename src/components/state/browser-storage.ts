@@ -48,7 +48,7 @@ export function writeBrowserStorage(
   }
 }
 
-/** Several sites can share an origin, and each has its own workbook. */
+/** Several sites can share an origin, and each has its own document. */
 const toSiteKey = (key: string): string => `${key}:${location.pathname.replace(/(pages\/)?[^/]*$/, "")}`;
 
 /** Reads the site's last plan. Up to release 0.10.0, all sites of an origin shared one. */

@@ -1,4 +1,4 @@
-// Names the workbook's options on pages that have no sheet.
+// Names the document's options on pages that have no sheet.
 
 import {nameOptions} from "../../lib/analyses/compare/sheet/names.js";
 import {applyOption, type Sheet} from "../../lib/analyses/compare/sheet/sheet.js";

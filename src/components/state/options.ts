@@ -1,4 +1,4 @@
-// Adds, selects and removes the workbook's options.
+// Adds, selects and removes the document's options.
 
 import {MAX_OPTIONS} from "../../lib/analyses/compare/comparison.js";
 import {
@@ -26,7 +26,7 @@ import type {ScenarioStore} from "./store.js";
 
 const getOwnSheet = memoize(createSheet);
 
-/** Returns the workbook's sheet, or one with the plan on screen as its only option. */
+/** Returns the document's sheet, or one with the plan on screen as its only option. */
 export const getSheet = ({sheet, value}: ScenarioStore): Sheet => sheet ?? getOwnSheet(value);
 
 /** An option, or a variant of it that is only suggested so far. */

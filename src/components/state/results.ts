@@ -1,6 +1,6 @@
 // Records the results of the page's scenario and its baseline, for links, files and browser storage.
 
-import {formatComparison} from "../../lib/analyses/compare/workbook.js";
+import {formatComparison} from "../../lib/analyses/compare/document.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {attachResult, type UnsealedResult} from "../../lib/inputs/scenario/saved-result.js";
@@ -35,7 +35,7 @@ export async function recordPlan(input: ScenarioInput, tables: Catalog, channel:
 }
 
 /** Returns what a link or a file holds: the recorded scenario, and the parameters of its baseline and options. */
-export async function recordWorkbook(
+export async function recordDocument(
   {value, baseline, sheet, catalog, differsFromBaseline}: ScenarioStore,
   channel: string
 ): Promise<{input: ScenarioInput; comparison: string}> {

@@ -1,15 +1,15 @@
 // Keeps the store's plan and its sheet in step.
 
+import type {PlanDocument} from "../../lib/analyses/compare/document.js";
 import {listChangedCells, toCells} from "../../lib/analyses/compare/sheet/cells.js";
 import {assignPlan, type EditKind, editSheet} from "../../lib/analyses/compare/sheet/edit.js";
 import {identifyPlan} from "../../lib/analyses/compare/sheet/options.js";
 import {applyOption, type Sheet, type SheetContext} from "../../lib/analyses/compare/sheet/sheet.js";
-import type {Workbook} from "../../lib/analyses/compare/workbook.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {listRenames} from "../../lib/inputs/scenario/rename-regions.js";
 import {listNewNames} from "./setup.js";
 
-type Plans = Pick<Workbook, "value" | "sheet">;
+type Plans = Pick<PlanDocument, "value" | "sheet">;
 
 export const hasSameCells = (a: ScenarioInput, b: ScenarioInput): boolean =>
   !listChangedCells(toCells(a), toCells(b)).length;

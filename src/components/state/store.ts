@@ -1,9 +1,9 @@
-// Holds the workbook and its undo history. The inputs write to it, and the page's cells read from it.
+// Holds the document and its undo history. The inputs write to it, and the page's cells read from it.
 
+import {formatMemo, type MemoText, NO_MEMO, type PlanDocument} from "../../lib/analyses/compare/document.js";
 import type {EditKind} from "../../lib/analyses/compare/sheet/edit.js";
 import {resetSheet} from "../../lib/analyses/compare/sheet/options.js";
 import {applyOption, type Sheet, type SheetContext} from "../../lib/analyses/compare/sheet/sheet.js";
-import {formatMemo, type MemoText, NO_MEMO, type Workbook} from "../../lib/analyses/compare/workbook.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
 import type {PriceBook} from "../../lib/inputs/catalog/price-books.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
@@ -31,8 +31,8 @@ import {getTodayIsoDate} from "./today.js";
 
 export type {ScenarioChanges};
 
-/** The workbook at one point of its history. */
-export interface UndoStep extends Workbook {
+/** The document at one point of its history. */
+export interface UndoStep extends PlanDocument {
   readonly kept: KeptValues;
   readonly entered: EnteredFleet;
   /** Counts the links that the tab has opened. Each has its own page parameters, such as a filter. */
@@ -66,7 +66,7 @@ interface StoreEvents {
   /** Fires after the message of an edit that the user made while there is a sheet. */
   filed: (before: Sheet, message: string) => void;
   memo: () => void;
-  /** Fires once any change of the workbook is in the undo history. */
+  /** Fires once any change of the document is in the undo history. */
   commit: () => void;
   message: (text: string, canUndo: boolean, offer?: MessageOffer) => void;
 }
@@ -93,8 +93,8 @@ export class ScenarioStore {
   #isSettled = true;
   #locator: Locator | undefined;
   #books: readonly PriceBook[] = [];
-  /** The workbook before a rename that only the gazetteer can tell from a move. */
-  #beforeRename: Workbook | undefined;
+  /** The document before a rename that only the gazetteer can tell from a move. */
+  #beforeRename: PlanDocument | undefined;
   /** Runs only during a drag. */
   #timer: NodeJS.Timeout | undefined;
   /** Whether a drag is under way, and whether it has made its undo step yet. */
@@ -264,7 +264,7 @@ export class ScenarioStore {
 
   /**
    * Makes the values that a box applies while the user types a preview. The returned function ends it: it keeps them
-   * as one undo step, or restores the workbook if the final text was refused.
+   * as one undo step, or restores the document if the final text was refused.
    */
   beginTyping(): (isAccepted: boolean) => void {
     this.settle();
@@ -308,7 +308,7 @@ export class ScenarioStore {
   }
 
   /**
-   * Replaces the whole scenario, and any other parts of the workbook, in one undo step. It takes the place of the
+   * Replaces the whole scenario, and any other parts of the document, in one undo step. It takes the place of the
    * baseline's option. If `message` is given, it is shown with an Undo button.
    */
   replace(next: ScenarioChanges, message = "", {baseline, sheet, memo = this.memo}: Replacements = {}): void {
@@ -366,7 +366,7 @@ export class ScenarioStore {
     this.#edit({memo: {...this.memo, ...text}}, "");
   }
 
-  /** Continues the history of the tab's previous page. If this page opened another workbook, that is one more step. */
+  /** Continues the history of the tab's previous page. If this page opened another document, that is one more step. */
   resume({past, present, future}: UndoHistory): void {
     const isNew = this.#isStep(present, this.#state);
     const {kept, entered, link} = present;
@@ -385,7 +385,7 @@ export class ScenarioStore {
     );
   }
 
-  /** Locates the regions of the workbook, and from now on those of every edit. It is not an undo step. */
+  /** Locates the regions of the document, and from now on those of every edit. It is not an undo step. */
   useLocator(locator: Locator): void {
     if (this.#locator) return;
     this.#locator = locator;
@@ -401,11 +401,11 @@ export class ScenarioStore {
     if (problem) this.notify(problem);
   }
 
-  /** Replaces the workbook that the page was opened with. It is not an undo step. */
+  /** Replaces the document that the page was opened with. It is not an undo step. */
   reopen(value: ScenarioInput, baseline: ScenarioInput, sheet = this.#file(value, {isOwn: true}).sheet): void {
     this.#state = {...this.#state, value, baseline, sheet, entered: this.#mix.follow(value, baseline)};
     this.#committed = this.#state;
-    // An earlier release's link looks like another workbook until it is migrated, even on a reload.
+    // An earlier release's link looks like another document until it is migrated, even on a reload.
     const previous = this.#past.at(-1);
     if (previous && !this.#isStep(previous, this.#state)) this.#past.pop();
 
@@ -417,7 +417,7 @@ export class ScenarioStore {
   }
 
   /** Completes an edit that renames regions or enters hardware. It returns a baseline only if the edit changes that. */
-  #applySetup(before: Workbook, edited: ScenarioInput): {value: ScenarioInput; baseline?: ScenarioInput} {
+  #applySetup(before: PlanDocument, edited: ScenarioInput): {value: ScenarioInput; baseline?: ScenarioInput} {
     const names = listNewNames(before.value, edited, this.catalog);
     const kept = names.length > 0 && keepPlaces(before.value, edited, this.catalog);
     const placed = kept ? this.#check(this.#locator?.move(kept, names) ?? kept).input : edited;
@@ -443,7 +443,7 @@ export class ScenarioStore {
     return formatQueryCached(a, this.catalog) !== formatQueryCached(b, this.catalog);
   }
 
-  #isStep(a: Workbook, b: Workbook): boolean {
+  #isStep(a: PlanDocument, b: PlanDocument): boolean {
     return (
       this.#differ(a.value, b.value) ||
       this.#differ(a.baseline, b.baseline) ||
@@ -453,11 +453,11 @@ export class ScenarioStore {
     );
   }
 
-  #file(edited: ScenarioInput, kind?: EditKind): Pick<Workbook, "value" | "sheet"> {
+  #file(edited: ScenarioInput, kind?: EditKind): Pick<PlanDocument, "value" | "sheet"> {
     return fileEdit(this.#state, edited, this.sheetContext, kind);
   }
 
-  #editPlan(parts: Partial<UndoStep> & Pick<Workbook, "value">, message: string): void {
+  #editPlan(parts: Partial<UndoStep> & Pick<PlanDocument, "value">, message: string): void {
     const before = this.sheet;
     this.#edit({...parts, ...this.#file(parts.value)}, message);
     if (before) this.#emit("filed", before, message);
@@ -478,7 +478,7 @@ export class ScenarioStore {
     return restored && choice.read(restored) === choice.value ? restored : undefined;
   }
 
-  /** Changes parts of the workbook. Only a change of the scenario without a message can share its undo step. */
+  /** Changes parts of the document. Only a change of the scenario without a message can share its undo step. */
   #edit(parts: Partial<UndoStep>, message: string, isAnswer = false): void {
     const isOwnStep = Boolean(message) || !parts.value;
     if (isOwnStep) this.settle();

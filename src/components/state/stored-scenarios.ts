@@ -1,9 +1,9 @@
 // Reads the scenarios that releases up to 0.9.0 left in browser storage, so that the user can still compare them.
 
+import {parseComparison} from "../../lib/analyses/compare/document.js";
 import {formatComparisonQuery} from "../../lib/analyses/compare/link.js";
 import {getScenarioKey} from "../../lib/analyses/compare/scenario-key.js";
 import type {SavedCopy} from "../../lib/analyses/compare/sheet/migrate.js";
-import {parseComparison} from "../../lib/analyses/compare/workbook.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {SavedScenario, SavedScenarios} from "../../lib/inputs/scenario/file.js";
 import {parseSavedScenarios, serializeSavedScenarios} from "../../lib/inputs/scenario/file.js";

@@ -1,10 +1,10 @@
-// Carries the undo history from page to page within a tab. The address carries the workbook itself.
+// Carries the undo history from page to page within a tab. The address carries the document itself.
 
 import {CURRENT_DEFAULTS_VERSION} from "../../lib/inputs/scenario/legacy-defaults.js";
 import {readPreviousQuery, reloadPage} from "./address.js";
 import {readTabStorage, writeTabStorage} from "./browser-storage.js";
 import type {ScenarioStore, UndoHistory, UndoStep} from "./store.js";
-import {readPageParameters, writeWorkbookToUrl} from "./url.js";
+import {readPageParameters, writeDocumentToUrl} from "./url.js";
 
 /** A step refers to its parts by their index, because most steps share their baseline and memo. */
 type StoredStep = Readonly<Record<keyof UndoStep, number>>;
@@ -49,7 +49,7 @@ export function resumeTabHistory(store: ScenarioStore): void {
     if (restored === current) return;
 
     // A page reads its own parameters only when it loads.
-    writeWorkbookToUrl(store, restored);
+    writeDocumentToUrl(store, restored);
     reloadPage();
   });
   save();

@@ -1,15 +1,15 @@
-// Reads the workbook from the page's URL, and writes it back.
+// Reads the document from the page's URL, and writes it back.
 
-import {parseComparisonQuery} from "../../lib/analyses/compare/link.js";
-import type {SavedCopy} from "../../lib/analyses/compare/sheet/migrate.js";
 import {
   formatComparison,
   formatCopies,
   formatMemo,
-  isWorkbookParameter,
+  isDocumentParameter,
   NO_MEMO,
   parseComparison
-} from "../../lib/analyses/compare/workbook.js";
+} from "../../lib/analyses/compare/document.js";
+import {parseComparisonQuery} from "../../lib/analyses/compare/link.js";
+import type {SavedCopy} from "../../lib/analyses/compare/sheet/migrate.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {formatAddress} from "../../lib/inputs/scenario/address.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
@@ -23,12 +23,12 @@ import {
 import {pickChosenFields} from "../../lib/inputs/scenario/scenario.js";
 import {resolveFleetSize} from "../../lib/model/plan/prepare.js";
 import {listAddressProblems, readAnchor, readQuery, replaceQuery} from "./address.js";
-import {recordWorkbook, withKnownResult} from "./results.js";
+import {recordDocument, withKnownResult} from "./results.js";
 import {hasLinkedPlan, offerSitePlan} from "./site-plan.js";
 import type {ScenarioStore} from "./store.js";
 import {getTodayIsoDate} from "./today.js";
 
-/** The workbook in the page's URL, with any problems found while parsing it. */
+/** The document in the page's URL, with any problems found while parsing it. */
 export interface ParsedScenarioUrl extends ParsedScenarioQuery {
   readonly baseline: ScenarioInput;
   /** The text of the sheet, or "". */
@@ -89,20 +89,20 @@ function readScenario(catalog: Catalog): ParsedScenarioQuery {
 export function readPageParameters(query = readQuery()): string {
   return extractPageSpecificQueryParams(query)
     .split("&")
-    .filter((parameter) => !isWorkbookParameter(parameter))
+    .filter((parameter) => !isDocumentParameter(parameter))
     .join("&");
 }
 
-export function writeWorkbookToUrl(store: ScenarioStore, parameters = readPageParameters()): void {
-  replaceQuery(appendQueryParameters(formatWorkbookQuery(store), parameters));
+export function writeDocumentToUrl(store: ScenarioStore, parameters = readPageParameters()): void {
+  replaceQuery(appendQueryParameters(formatDocumentQuery(store), parameters));
 }
 
 /** Returns the page's link, with the results that are known by now. */
-export const formatPageUrl = (store: ScenarioStore): string => toUrl(formatWorkbookQuery(store));
+export const formatPageUrl = (store: ScenarioStore): string => toUrl(formatDocumentQuery(store));
 
 /** Returns the share link, with the start month and the current results of the scenario and its baseline. */
 export async function formatShareUrl(store: ScenarioStore): Promise<string> {
-  const {input, comparison} = await recordWorkbook(store, "link");
+  const {input, comparison} = await recordDocument(store, "link");
   return toUrl(appendQueryParameters(joinQuery(input, comparison, store.catalog), formatMemo(store.memo)));
 }
 
@@ -114,8 +114,8 @@ export function isServedLocally(): boolean {
   return /^((.+\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1\])$/.test(location.hostname);
 }
 
-/** Returns the query of the workbook alone, with the results that are known by now. */
-export function formatWorkbookQuery(store: ScenarioStore): string {
+/** Returns the query of the document alone, with the results that are known by now. */
+export function formatDocumentQuery(store: ScenarioStore): string {
   const {value, baseline, sheet, memo, catalog, differsFromBaseline} = store;
   const other = differsFromBaseline ? withKnownResult(baseline, catalog) : undefined;
   const query = joinQuery(

@@ -1,4 +1,4 @@
-// Defines the BOM's columns, which the CSV file and the workbook share.
+// Defines the BOM's columns, which the CSV file and the Excel file share.
 
 import {
   ALREADY_PAID_BOM_LINE_ID,
@@ -44,7 +44,7 @@ export function buildInstallerColumn(lines: readonly BomLine[]): ColumnDefinitio
     : {};
 }
 
-/** Returns the BOM's columns for the CSV file and for the BOM sheet of the workbook. */
+/** Returns the BOM's columns for the CSV file and for the BOM sheet of the Excel file. */
 export function buildBomColumns(currency: Currency): ColumnDefinitions<BomLine> {
   // An item without a price has empty cells, because 0 would read as free.
   const cost = (key: BomCostColumnKey) => (line: BomLine) => (line.isUnpriced && !line[key] ? undefined : line[key]);

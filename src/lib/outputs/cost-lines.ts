@@ -1,4 +1,4 @@
-// Defines the columns of the cost line items, which the Cost page, the CSV file and the workbook share.
+// Defines the columns of the cost line items, which the Cost page, the CSV file and the Excel file share.
 
 import {type ColumnDefinitions, defineColumn} from "../common/text/columns.js";
 import {formatDecimal, formatPriceWithoutSymbol, formatUnitPrice} from "../common/text/format.js";

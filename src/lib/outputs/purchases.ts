@@ -1,4 +1,4 @@
-// Formats a plan's servers and licenses as a workbook sheet and as a terminal table.
+// Formats a plan's servers and licenses as an Excel sheet and as a terminal table.
 
 import {sum} from "d3-array";
 import {
@@ -110,7 +110,7 @@ export function formatPurchasesSection(
   );
 }
 
-/** Defines the workbook's sheet. Workload cluster licenses have their own column, so that each total has one meaning. */
+/** Defines the Excel sheet. Workload cluster licenses have their own column, so that each total has one meaning. */
 export function definePurchaseSheet(
   {code, rate}: Currency,
   purchases: readonly Purchase[]

@@ -1,4 +1,4 @@
-// Exports the order schedule as CSV, as a workbook sheet and as a terminal table.
+// Exports the order schedule as CSV, as an Excel sheet and as a terminal table.
 
 import type {OrderItem} from "../analyses/growth/orders/item.js";
 import type {ColumnDefinitions} from "../common/text/columns.js";

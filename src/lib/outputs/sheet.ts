@@ -56,7 +56,7 @@ export function toSheetRecords<Row>(
 }
 
 /**
- * Converts rows to styled Excel cells below a bold header. If the sheet defines formulas, the workbook must be
+ * Converts rows to styled Excel cells below a bold header. If the sheet defines formulas, the Excel file must be
  * written with `excelFormulaResultCachePlugin`.
  */
 export function buildExcelRows<Item>(

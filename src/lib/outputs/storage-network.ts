@@ -1,4 +1,4 @@
-// Defines the workbook's storage and network sheets, for the BOM and for the end of the forecast.
+// Defines the Excel file's storage and network sheets, for the BOM and for the end of the forecast.
 
 import {
   describeGoverningEtcdTarget,

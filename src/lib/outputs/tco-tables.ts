@@ -1,4 +1,4 @@
-// Builds the cost summary and cost by year for the TCO sheet of a workbook.
+// Builds the cost summary and cost by year for the TCO sheet of an Excel file.
 
 import {
   forecastAnnualCosts,

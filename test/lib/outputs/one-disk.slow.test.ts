@@ -7,25 +7,25 @@ import {listDiskRequirements} from "../../../src/lib/analyses/bom/disk-targets.j
 import type {GrowthForecast} from "../../../src/lib/analyses/growth/forecast.js";
 import {listPoolRows} from "../../../src/lib/analyses/hardware/pool-rows.js";
 import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
+import {buildPlanExcelFile} from "../../../src/lib/outputs/excel-files.js";
 import {buildQuoteRequestRows} from "../../../src/lib/outputs/quote-request.js";
 import {buildBomTable} from "../../../src/lib/outputs/tables/bom.js";
 import {buildNetworkTable} from "../../../src/lib/outputs/tables/network.js";
 import {buildStorageTable} from "../../../src/lib/outputs/tables/storage.js";
 import {formatTableCsv} from "../../../src/lib/outputs/tables/table.js";
 import {formatTableMarkdown} from "../../../src/lib/outputs/tables/text.js";
-import {buildPlanWorkbook} from "../../../src/lib/outputs/workbooks.js";
 import {generateSizingOnlyConfigFiles} from "../../../src/operations/config/sizing-overlays.js";
 import {forecast, today} from "../../sheet/plans.js";
+import {readExcelFile} from "../../support/excel.js";
 import {fleetContextFor} from "../../support/fleet-context.js";
 import {operations} from "../../support/library.js";
 import {readPurchaseCsv, readTableCsv} from "../../support/tables.js";
 import {tries} from "../../support/tries.js";
-import {readWorkbook} from "../../support/workbook.js";
 
 const storageTable = (planned: GrowthForecast) =>
   buildStorageTable(planned, {describeTest: () => ({command: "", criteria: ""})});
-const openWorkbook = async (planned: GrowthForecast) =>
-  readWorkbook(await buildPlanWorkbook(planned.bomPlan, planned, ""));
+const openExcelFile = async (planned: GrowthForecast) =>
+  readExcelFile(await buildPlanExcelFile(planned.bomPlan, planned, ""));
 const distinct = (sizes: readonly unknown[]) => [...new Set(sizes.map(Number).filter(Boolean))].sort((a, b) => a - b);
 
 interface GeneratedPool {
@@ -64,7 +64,7 @@ describe("a disk", () => {
       for (const {id, diskGiB} of listPoolRows(plan, catalog)) if (diskGiB) expect(diskGiB, id).toBe(sizeOf(id));
       for (const {line, sizeGiB} of listDiskRequirements(plan)) expect(sizeGiB, line.id).toBe(sizeOf(line.id));
 
-      const {BOM: [headings = [], ...cells] = []} = await openWorkbook(planned);
+      const {BOM: [headings = [], ...cells] = []} = await openExcelFile(planned);
       expect({
         csv: distinct(readTableCsv(buildBomTable(planned, today)).map((row) => row["Disk each (GiB)"])),
         storage: distinct(readTableCsv(storageTable(planned)).map((row) => row["Size each (GiB)"])),
@@ -105,7 +105,7 @@ test("every export of a plan that cannot be built says so", async () => {
       ...tables.flatMap((table) => [formatTableCsv(table), formatTableMarkdown(table)]),
       JSON.stringify(readPurchaseCsv(planned)[0]),
       JSON.stringify(buildQuoteRequestRows(planned, operations.orders)[0]),
-      JSON.stringify(Object.values(await openWorkbook(planned))[0])
+      JSON.stringify(Object.values(await openExcelFile(planned))[0])
     ];
     return texts.map((text) => /plan cannot be built.*too small/i.test(text));
   }

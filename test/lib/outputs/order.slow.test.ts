@@ -11,10 +11,10 @@ import {initialExampleScenario} from "../../../src/lib/inputs/scenario/scale-tie
 import {resolvePriceBookId} from "../../../src/lib/inputs/scenario/scenario.js";
 import {addMonths} from "../../../src/lib/model/base/forecast-dates.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
+import {buildQuoteRequestExcelFile} from "../../../src/lib/outputs/excel-files.js";
 import {buildFirstOrderRows} from "../../../src/lib/outputs/order-items.js";
 import {buildQuoteRequestRows, defineQuoteSheet} from "../../../src/lib/outputs/quote-request.js";
 import {formatSheetCsv} from "../../../src/lib/outputs/sheet.js";
-import {buildQuoteRequestWorkbook} from "../../../src/lib/outputs/workbooks.js";
 import {operations} from "../../support/library.js";
 import {fixedMachineLimit} from "../../support/machine-limit.js";
 import {catalogs as books} from "../../support/priced.js";
@@ -30,7 +30,7 @@ const forecastOrder = (input: ScenarioInput, horizon = 1): GrowthForecast =>
   forecastGrowth({...input, horizon}, books[resolvePriceBookId(input)], TODAY);
 const listRows = (forecast: GrowthForecast, neededBy?: string) =>
   buildFirstOrderRows(forecast, operations.orders, neededBy);
-const buildQuote = (forecast: GrowthForecast) => buildQuoteRequestWorkbook(forecast, operations.orders);
+const buildQuote = (forecast: GrowthForecast) => buildQuoteRequestExcelFile(forecast, operations.orders);
 
 /** Rounds to cents like a spreadsheet's ROUND: to 15 significant digits first, then halves away from zero. */
 const roundToCents = (usd: number) => Math.sign(usd) * Math.round(Number(Math.abs(100 * usd).toPrecision(15))) + 0;
@@ -195,7 +195,7 @@ describe("the purchase order export", () => {
     expect(rows.find(({item}) => item === "Network card")?.quantity).toBe(money?.servers);
   });
 
-  test("includes quantities but no prices in the request-for-quote workbook", async () => {
+  test("includes quantities but no prices in the request-for-quote Excel file", async () => {
     const parts = unzipSync(new Uint8Array(await (await buildQuote(forecastOrder(metal, 36))).arrayBuffer()));
     expect(Object.keys(parts).filter((path) => /sheet\d\.xml$/.test(path))).toHaveLength(1);
     const sheet = strFromU8(parts["xl/worksheets/sheet1.xml"] ?? new Uint8Array());
@@ -234,7 +234,7 @@ describe("BOM tiers and disk latency targets in the request for quote", () => {
     ]);
   });
 
-  test("the request-for-quote workbook states etcd's disk latency target", async () => {
+  test("the request-for-quote Excel file states etcd's disk latency target", async () => {
     const [headings = [], ...rows] = await readSheet(Buffer.from(await (await buildQuote(xl)).arrayBuffer()));
     const etcd = rows.filter((row) => row.at(-2) === "Dedicated etcd");
 

@@ -14,7 +14,7 @@ export interface Action {
   /** Takes the step. It sets `meeting.reverse` if the control can be set back. */
   readonly run: (meeting: Meeting, argument: string) => Promise<unknown>;
   readonly keepsFigures?: true;
-  /** Whether it must keep the whole workbook, with its undo history. */
+  /** Whether it must keep the whole document, with its undo history. */
   readonly navigates?: true;
   readonly setsBaseline?: true;
   /** It is set if one Undo need not revert it. */

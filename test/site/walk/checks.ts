@@ -29,7 +29,7 @@ export function checkScreen(meeting: Meeting, {keepsFigures, navigates, setsBase
 
   if (keepsFigures) meeting.report("figures moved", moved);
   if (navigates) {
-    meeting.report("lost work", compareWorkbooks(before, now));
+    meeting.report("lost work", compareDocuments(before, now));
     meeting.report("lost history", before.canUndo !== now.canUndo && `Undo is ${now.canUndo ? "new" : "gone"}`);
   }
   // A count that is typed into the example can start the user's own plan, which typing the old count does not reverse.
@@ -62,7 +62,7 @@ function describeLostOrder(screen: Screen): string | false {
 }
 
 /** Describes the first difference in the figures, the baseline or the options, or returns "". */
-function compareWorkbooks(a: Screen, b: Screen): string {
+function compareDocuments(a: Screen, b: Screen): string {
   const [before, after] = [a, b].map((screen) =>
     [screen.baseline, screen.whatIf, readParameters(screen).get("d.sheet")].join(" | ")
   );
@@ -100,9 +100,9 @@ const MAX_DISTORTION = 0.1;
 export const checks: Readonly<Record<string, (meeting: Meeting) => Promise<void>>> = {
   async undo(meeting) {
     await meeting.find(".plan-state button", "Undo").click();
-    meeting.report("undo", compareWorkbooks(meeting.before, await meeting.lookAtTop()));
+    meeting.report("undo", compareDocuments(meeting.before, await meeting.lookAtTop()));
     await meeting.page.keyboard.press("Control+y");
-    meeting.report("redo", compareWorkbooks(meeting.now, await meeting.lookAtTop()));
+    meeting.report("redo", compareDocuments(meeting.now, await meeting.lookAtTop()));
   },
 
   reverse,
@@ -123,7 +123,7 @@ export const checks: Readonly<Record<string, (meeting: Meeting) => Promise<void>
   async link(meeting) {
     const now = await meeting.lookAtTop();
     const fresh = await lookInNewBrowser(now.address.replace(inject("site"), ""));
-    meeting.report("link", compareWorkbooks(now, fresh) || fresh.notice || fresh.toast || fresh.error);
+    meeting.report("link", compareDocuments(now, fresh) || fresh.notice || fresh.toast || fresh.error);
     meeting.report("link", fresh.heading !== now.heading && `"${now.heading}" became "${fresh.heading}"`);
   },
 
@@ -156,7 +156,7 @@ export const checks: Readonly<Record<string, (meeting: Meeting) => Promise<void>
       await other.page.getByLabel("Scenario file").setInputFiles(file);
       await other.find(".toast", "Opened").waitFor();
     });
-    meeting.report("file", compareWorkbooks(now, opened));
+    meeting.report("file", compareDocuments(now, opened));
   },
 
   async leftovers(meeting) {

@@ -1,6 +1,6 @@
 // Reads what a page shows. `waitUntilIdle()` and `readScreen()` run in the browser.
 
-import {parseComparison} from "../../../src/lib/analyses/compare/workbook.js";
+import {parseComparison} from "../../../src/lib/analyses/compare/document.js";
 import {parseAddress} from "../../../src/lib/inputs/scenario/address.js";
 import {describeScenarioChanges} from "../../../src/lib/inputs/scenario/describe-changes.js";
 import {parseScenarioQuery} from "../../../src/lib/inputs/scenario/link.js";

@@ -8,12 +8,12 @@ import {catalog} from "../../support/library.js";
 import {assumptionActions} from "./assumption-actions.js";
 import {checkScreen, checks} from "./checks.js";
 import {designActions} from "./design-actions.js";
+import {documentActions} from "./document-actions.js";
 import {fleetActions} from "./fleet-actions.js";
 import {Meeting} from "./meeting.js";
 import {optionActions} from "./option-actions.js";
 import {regionActions} from "./region-actions.js";
 import {compareFigures, hasNoPlan} from "./screen.js";
-import {workbookActions} from "./workbook-actions.js";
 
 const actions = {
   ...fleetActions,
@@ -21,7 +21,7 @@ const actions = {
   ...designActions,
   ...assumptionActions,
   ...optionActions,
-  ...workbookActions
+  ...documentActions
 };
 const starts = ["Example", "Bank", "Retailer", "Telco", "Cloud", "Insurer", "Manufacturer"];
 

@@ -1,4 +1,4 @@
-// Defines the BOM's numeric columns for the site, the terminal, the CSV file and the workbook.
+// Defines the BOM's numeric columns for the site, the terminal, the CSV file and the Excel file.
 
 import type {BomCostColumnKey} from "./bom.js";
 import type {BomTotals} from "./groups.js";

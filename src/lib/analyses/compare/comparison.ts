@@ -16,7 +16,7 @@ export interface ScenarioComparison {
 
 /** The letters that identify the compared scenarios in share links and tables. */
 export const comparedScenarioLetters = ["a", "b", "c", "d", "e", "f", "g", "h", "i", "j"] as const;
-/** The number of options that a workbook holds. */
+/** The number of options that a document holds. */
 export const MAX_OPTIONS = comparedScenarioLetters.length;
 /** The number of scenarios that fit side by side. */
 export const MAX_COMPARED_SCENARIOS = 5;

@@ -1,4 +1,4 @@
-// Ranks the risks of a plan. The Overview, the memo, the slides, the workbook, the saved page and the terminal all show
+// Ranks the risks of a plan. The Overview, the memo, the slides, the Excel file, the saved page and the terminal all show
 // the top of this list.
 
 import {sort} from "d3-array";
@@ -35,7 +35,7 @@ const omittedCodes: readonly string[] = ["estimated-prices", "series-not-measure
 const remoteCodes: readonly string[] = ["regions-ignored", "regions-without-management-cluster"];
 const remoteRiskIds: readonly string[] = ["hosted-from-afar", "latency", "hardware-wait"];
 
-/** The number of risks that a memo or a workbook shows. */
+/** The number of risks that a memo or an Excel file shows. */
 export const MAX_TOP_RISKS = 3;
 
 /** Lists every risk of a plan, most serious first. */

@@ -1,4 +1,4 @@
-// Defines table columns once, for use on pages, in CSV files and in workbooks.
+// Defines table columns once, for use on pages, in CSV files and in Excel files.
 
 import {type CsvCell, formatCsv} from "./format.js";
 
@@ -13,7 +13,7 @@ export interface ColumnDefinition<Row> extends ColumnDisplayOptions<Row> {
 }
 
 interface ColumnDisplayOptions<Row> {
-  /** The column heading on pages and in Excel workbooks. A column without a title appears only in CSV files. */
+  /** The column heading on pages and in Excel files. A column without a title appears only in CSV files. */
   readonly title?: string;
   /**
    * Returns where a row's value is in the plan, such as `scenario.clusters`, so that the cell can link to its formula.

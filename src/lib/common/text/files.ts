@@ -6,13 +6,13 @@ export interface DecodedTableText {
   readonly notes: readonly string[];
   /** The legacy encoding in which the text was read. It is absent for Unicode. */
   readonly encoding?: string;
-  /** The numbers of a workbook's rows that are struck out. */
+  /** The numbers of an Excel file's rows that are struck out. */
   readonly struckRows?: readonly number[] | undefined;
-  /** Every sheet with data, if the file is a workbook that has several. `text` is that of the likeliest. */
+  /** Every sheet with data, if the file is an Excel file that has several. `text` is that of the likeliest. */
   readonly sheets?: readonly DecodedSheet[];
 }
 
-/** A sheet of a workbook, as CSV. */
+/** A sheet of an Excel file, as CSV. */
 export interface DecodedSheet {
   readonly name: string;
   /** It is `undefined` if the sheet was not loaded, because its first rows have no header or it is too large. */
@@ -75,8 +75,8 @@ export function decodeTextFile(bytes: Uint8Array): string {
   }
 }
 
-export function isExcelWorkbook(bytes: Uint8Array): boolean {
-  return detectDocumentKind(bytes) === workbook;
+export function isExcelFile(bytes: Uint8Array): boolean {
+  return detectDocumentKind(bytes) === excelFile;
 }
 
 interface DocumentKind {
@@ -86,13 +86,13 @@ interface DocumentKind {
 }
 
 const SAVE_AS_TABLE_ADVICE = "Save it as .xlsx or CSV";
-const workbook: DocumentKind = {name: "an Excel file"};
+const excelFile: DocumentKind = {name: "an Excel file"};
 const zip: DocumentKind = {name: "a ZIP archive", remedy: "Extract it and use the file inside"};
 const encrypted: DocumentKind = {name: "password-protected", remedy: "Save a copy without a password"};
 
 /** Maps the name of a file inside a ZIP archive to the document type that it identifies. */
 const documentKindsByZipEntry: Readonly<Record<string, DocumentKind>> = {
-  "xl/workbook.xml": workbook,
+  "xl/workbook.xml": excelFile,
   "xl/workbook.bin": {name: "a binary Excel file (.xlsb)", remedy: SAVE_AS_TABLE_ADVICE},
   "mimetypeapplication/vnd.oasis.opendocument": {name: "an OpenDocument file (.ods)", remedy: SAVE_AS_TABLE_ADVICE},
   "Index/Document.iwa": {name: "a Numbers document", remedy: "Export it as .xlsx or CSV"},

@@ -1,4 +1,4 @@
-// Finds the sheets of a workbook that the user names, and says which sheets were read.
+// Finds the sheets of an Excel file that the user names, and says which sheets were read.
 
 import type {DecodedSheet} from "./files.js";
 import {formatList} from "./format.js";

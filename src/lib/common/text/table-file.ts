@@ -1,18 +1,18 @@
-// Reads a table from a text file or an Excel workbook. This module is separate from files.ts so that pages that only
-// read text do not load the workbook reader.
+// Reads a table from a text file or an Excel file. This module is separate from files.ts so that pages that only
+// read text do not load the Excel file reader.
 
 import {legacyEncodings} from "./encodings.js";
-import {type DecodedTableText, decodeTextFile, InvalidUtf8Error, isExcelWorkbook} from "./files.js";
+import {type DecodedTableText, decodeTextFile, InvalidUtf8Error, isExcelFile} from "./files.js";
 import type {TableParseOptions} from "./tables.js";
 
 /**
- * Returns the contents of a text file, or the matching sheet of an Excel workbook converted to CSV.
+ * Returns the contents of a text file, or the matching sheet of an Excel file converted to CSV.
  *
  * @throws Error that names the file type and how to convert it, if the file cannot be read
  */
 export async function decodeTableFile(bytes: Uint8Array, spec: TableParseOptions): Promise<DecodedTableText> {
-  if (!isExcelWorkbook(bytes)) return decodeTextTable(bytes, spec);
-  const {convertWorkbookToCsv: sheetAsText} = await import("./workbook.js");
+  if (!isExcelFile(bytes)) return decodeTextTable(bytes, spec);
+  const {convertExcelToCsv: sheetAsText} = await import("./excel.js");
   return sheetAsText(bytes, spec);
 }
 

@@ -17,7 +17,7 @@ export interface TableParseOptions {
   readonly columns: string;
   /** Returns whether a row is the header. The cells have been normalized to lowercase names with underscores. */
   readonly isHeader: (names: readonly string[]) => boolean;
-  /** Counts the known headings in a row. If no sheet of a workbook has the header, the sheet with the most is read. */
+  /** Counts the known headings in a row. If no sheet of an Excel file has the header, the sheet with the most is read. */
   readonly countKnownHeadings?: (names: readonly string[]) => number;
   /** Returns whether a row could head a table without the required columns, so that its sheet is loaded in full. */
   readonly mayBeHeader?: (names: readonly string[]) => boolean;
@@ -29,9 +29,9 @@ export interface TableParseOptions {
   readonly sheets?: readonly string[] | undefined;
   /** The encoding that the user chose for text that is not Unicode. */
   readonly encoding?: string | undefined;
-  /** Whether a workbook's numbers that are formatted as dollars get a dollar sign, as those in other currencies do. */
+  /** Whether an Excel file's numbers that are formatted as dollars get a dollar sign, as those in other currencies do. */
   readonly keepsDollarSigns?: boolean;
-  /** Whether the caller accounts for a workbook's struck-out rows, so that they need no note. */
+  /** Whether the caller accounts for an Excel file's struck-out rows, so that they need no note. */
   readonly readsStruckRows?: boolean;
   /**
    * The maximum number of rows to read. Set it above the limit on data rows, to leave room for rows such as "Total".

@@ -35,7 +35,7 @@ export interface SavedFigures {
   /** The plan's biggest risk, in its currency. */
   readonly risk: Risk | undefined;
   readonly today: string;
-  /** The HTML from `formatOptionsSection()`, if the workbook has options. */
+  /** The HTML from `formatOptionsSection()`, if the document has options. */
   readonly options?: string;
 }
 

@@ -16,7 +16,7 @@ import {pricedCatalog} from "../../../support/library.js";
 const onprem = await pricedCatalog("onprem");
 const aws = await pricedCatalog("aws");
 
-describe("the workbook's BOM sheet", () => {
+describe("the Excel file's BOM sheet", () => {
   const planned = plan(
     {
       vmManagerScope: "management-cluster",

@@ -3,17 +3,17 @@
 import {strFromU8, strToU8, type UnzipFileInfo, unzipSync, zipSync} from "fflate";
 import readSheets, {type Sheet} from "read-excel-file/universal";
 import {MAX_TABLE_CELLS} from "./delimited.js";
+import {appendCurrencyToNumericCells, listCurrencyByCellStyle} from "./excel-currencies.js";
+import {listStruckStyles} from "./excel-styles.js";
 import {findFileTooLargeError} from "./files.js";
 import {getErrorMessage} from "./parse.js";
 import type {TableParseOptions} from "./tables.js";
-import {appendCurrencyToNumericCells, listCurrencyByCellStyle} from "./workbook-currencies.js";
-import {listStruckStyles} from "./workbook-styles.js";
 
 /** Returns the path of a sheet of which only the first rows were loaded. */
 export const findTruncatedPath = ({data}: Sheet): string | undefined =>
   String(data.at(-1)?.[0]).split(TRUNCATION_MARKER)[1];
 
-type WorkbookFiles = Readonly<Record<string, Uint8Array>>;
+type ExcelParts = Readonly<Record<string, Uint8Array>>;
 
 const isXmlFile = ({name}: {readonly name: string}) => /\.(?:xml|rels)$/.test(name);
 
@@ -28,10 +28,10 @@ const MAX_SEARCHED_BYTES = 1_000_000_000;
 const TRUNCATION_MARKER = "\ue000truncated:";
 
 /**
- * Unzips the XML files of a workbook, with only the first rows of each sheet. It checks their size first, because a
+ * Unzips the XML files of an Excel file, with only the first rows of each sheet. It checks their size first, because a
  * small archive can expand enormously. A sheet that exceeds the file size limit has no rows but its marker.
  */
-export function unzipWorkbook(bytes: Uint8Array): {files: WorkbookFiles; sheetSizes: ReadonlyMap<string, number>} {
+export function unzipExcelFile(bytes: Uint8Array): {files: ExcelParts; sheetSizes: ReadonlyMap<string, number>} {
   const sheetSizes = new Map<string, number>();
   let retainedBytes = 0;
   let searchedBytes = 0;
@@ -77,7 +77,7 @@ export function rejectOversize(bytes: number, maxBytes?: number): void {
 /**
  * Reads the cells of all sheets. The files are rezipped uncompressed, so that the XLSX library starts no Web Worker.
  */
-export async function readAllSheets(files: WorkbookFiles, {keepsDollarSigns}: TableParseOptions): Promise<Sheet[]> {
+export async function readAllSheets(files: ExcelParts, {keepsDollarSigns}: TableParseOptions): Promise<Sheet[]> {
   const styles = strFromU8(files["xl/styles.xml"] ?? new Uint8Array());
   const currencies = listCurrencyByCellStyle(styles, keepsDollarSigns);
   const struckStyles = listStruckStyles(styles);
@@ -97,7 +97,7 @@ export async function readAllSheets(files: WorkbookFiles, {keepsDollarSigns}: Ta
 
 export const WORKBOOK_XML_PATH = "xl/workbook.xml";
 
-/** Returns the tags of a workbook's hidden sheets. */
+/** Returns the tags of an Excel file's hidden sheets. */
 export const listHiddenSheets = (xml: string): string[] =>
   xml.match(/<(?:\w+:)?sheet\b[^>]*\bstate="(?:h|veryH)idden"[^>]*\/>/g) ?? [];
 
@@ -184,7 +184,7 @@ const parseColumnLetters = (letters: string) =>
 const formatColumnLetters = (column: number): string =>
   column ? formatColumnLetters(Math.floor((column - 1) / 26)) + String.fromCharCode(65 + ((column - 1) % 26)) : "";
 
-export function uses1904DateSystem(files: WorkbookFiles): boolean {
+export function uses1904DateSystem(files: ExcelParts): boolean {
   const book = files[WORKBOOK_XML_PATH];
   return book !== undefined && /\bdate1904="(?:1|true)"/.test(strFromU8(book));
 }

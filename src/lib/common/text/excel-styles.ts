@@ -1,4 +1,4 @@
-// Finds the cell styles of a workbook whose font is struck out.
+// Finds the cell styles of an Excel file whose font is struck out.
 
 /** Returns the indexes of those styles. */
 export function listStruckStyles(stylesXml: string): Set<number> {

@@ -91,7 +91,7 @@ describe("a tab", () => {
       "damaged",
       `for (const key in sessionStorage) if (key.includes("history")) sessionStorage[key] = sessionStorage[key].replace('"steps"', '"x"')`
     ]
-  ])("carries the workbook in the address if storage is %s", async (_, script) => {
+  ])("carries the document in the address if storage is %s", async (_, script) => {
     const {page, problems} = await visit("pages/bill?clusters=20");
     await page.addInitScript(script);
     await reload(page);

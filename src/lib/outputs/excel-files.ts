@@ -1,4 +1,4 @@
-// Builds the Excel workbooks: the plan, the request for quote and the decision memo. Pages load this module lazily.
+// Builds the Excel files: the plan, the request for quote and the decision memo. Pages load this module lazily.
 
 import writeExcelFile, {type Row} from "write-excel-file/universal";
 import type {BomLine} from "../analyses/bom/bom.js";
@@ -44,8 +44,8 @@ const columnWidths = (...widths: readonly number[]) => widths.map((width) => ({w
 const boldRow = (headings: readonly CsvCell[]): Row =>
   headings.map((value) => ({value: String(value), fontWeight: "bold"}));
 
-/** Builds the plan's workbook in the display currency. Its totals are formulas, so they follow edits. */
-export function buildPlanWorkbook(
+/** Builds the plan's Excel file in the display currency. Its totals are formulas, so they follow edits. */
+export function buildPlanExcelFile(
   bomPlan: BomPlan,
   forecast: GrowthForecast & ForecastCostsWithP90Budget,
   permalink: string
@@ -96,7 +96,7 @@ export function buildPlanWorkbook(
       columns: columnWidths(20, 40, 60, 12)
     }
   ];
-  // The workbook opens on its first sheet.
+  // The Excel file opens on its first sheet.
   const warning = warnIfInfeasible(bomPlan.ordered);
   const warnings = warning
     ? [{sheet: "Warning", data: [[{value: warning, wrap: true}]], columns: columnWidths(100)}]
@@ -201,8 +201,8 @@ function buildAssumptionRows(bomPlan: BomPlan, forecast: GrowthForecast, permali
   ];
 }
 
-/** Builds a request-for-quote workbook in which a vendor enters prices. It reveals no expected price or budget. */
-export function buildQuoteRequestWorkbook(forecast: GrowthForecast, texts: OrderTexts): Promise<Blob> {
+/** Builds a request for quote, as an Excel file in which a vendor enters prices. It reveals no expected price or budget. */
+export function buildQuoteRequestExcelFile(forecast: GrowthForecast, texts: OrderTexts): Promise<Blob> {
   const {cost, scenario} = forecast.bomPlan.ordered;
   const currency = getDisplayCurrency(scenario);
   const terms = renderItemText(texts, "quote/terms", {
@@ -224,8 +224,8 @@ export function buildQuoteRequestWorkbook(forecast: GrowthForecast, texts: Order
   }).toBlob();
 }
 
-/** Builds a workbook with a single sheet of wrapped cells, in which the first column is bold. */
-export function buildSingleSheetWorkbook(sheet: string, cells: readonly (readonly CsvCell[])[]): Promise<Blob> {
+/** Builds an Excel file with a single sheet of wrapped cells, in which the first column is bold. */
+export function buildSingleSheetExcelFile(sheet: string, cells: readonly (readonly CsvCell[])[]): Promise<Blob> {
   const style = {wrap: true, alignVertical: "top"} as const;
   const data = cells.map((row) =>
     row.map((value = null, column) =>

@@ -12,7 +12,7 @@ const travel = (direction: "Back" | "Forward"): Action => ({
   navigates: true
 });
 
-export const workbookActions: Readonly<Record<string, Action>> = {
+export const documentActions: Readonly<Record<string, Action>> = {
   pin: {weight: 2, ...clickButton(STATE_BUTTON, "Pin"), keepsFigures: true, setsBaseline: true},
   reset: {weight: 0.5, ...clickButton(STATE_BUTTON, "Reset")},
   undo: {...clickButton(STATE_BUTTON, "Undo"), skipsUndo: true, setsBaseline: true},

@@ -1,4 +1,4 @@
-// Finds the currencies in a workbook's number formats. A cell that Excel shows as "¥1,289,000" stores only the number.
+// Finds the currencies in an Excel file's number formats. A cell that Excel shows as "¥1,289,000" stores only the number.
 
 /** Matches a currency in a format code: `[$CHF-807]`, a quoted code or name, or any symbol other than a dollar sign. */
 const FORMAT_CURRENCY = /\[\$(?!\$|USD)([^\]-]+)|&quot; ?(?!USD)([A-Z]{3}|円|元|kr|zł|Kč)\.? ?&quot;|(?!\$)(\p{Sc})/u;

@@ -6,11 +6,11 @@ import {forecastGrowth} from "../../../src/lib/analyses/growth/forecast.js";
 import {validateScenario} from "../../../src/lib/inputs/scenario/file.js";
 import {withoutOrder} from "../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
+import {buildPlanExcelFile} from "../../../src/lib/outputs/excel-files.js";
 import {buildNetworkTable} from "../../../src/lib/outputs/tables/network.js";
-import {buildPlanWorkbook} from "../../../src/lib/outputs/workbooks.js";
+import {readExcelFile} from "../../support/excel.js";
 import {onprem} from "../../support/priced.js";
 import {readTableCsv} from "../../support/tables.js";
-import {readWorkbook} from "../../support/workbook.js";
 
 const LINK = "https://example.org/?clusters=300";
 const input = {
@@ -24,15 +24,15 @@ const input = {
 } as const;
 const planned = plan(input, onprem);
 const forecast = forecastGrowth(input, onprem, "2026-12-28");
-const file = await buildPlanWorkbook(withoutOrder(planned), forecast, LINK);
-const sheets = await readWorkbook(file);
+const file = await buildPlanExcelFile(withoutOrder(planned), forecast, LINK);
+const sheets = await readExcelFile(file);
 
 function readColumn(sheet: string, heading: string): unknown[] {
   const [headings = [], ...rows] = sheets[sheet] ?? [];
   return rows.map((row) => row[headings.indexOf(heading)]);
 }
 
-describe("the plan workbook", () => {
+describe("the plan's Excel file", () => {
   test("has one sheet for each team", () => {
     expect(Object.keys(sheets)).toEqual([
       "Servers and licenses",
@@ -59,8 +59,8 @@ describe("the plan workbook", () => {
   test("ends the BOM with a Shortfall column only if a chosen pool is too small", async () => {
     const small = validateScenario({clusters: 900, horizon: 1, pools: ["platform=2:4x16"], sizedFor: "today"});
     const short = plan(small, onprem);
-    const {BOM = []} = await readWorkbook(
-      await buildPlanWorkbook(withoutOrder(short), forecastGrowth(small, onprem, "2026-12-28"), LINK)
+    const {BOM = []} = await readExcelFile(
+      await buildPlanExcelFile(withoutOrder(short), forecastGrowth(small, onprem, "2026-12-28"), LINK)
     );
     const listNotes = (rows: readonly unknown[][]) => rows.map((row) => row.at(-1)).filter(Boolean);
 

@@ -1,11 +1,11 @@
-// Opens the workbooks that release 0.12.0 saved as links, files, a web page and a team's site.
+// Opens the documents that release 0.12.0 saved as links, files, a web page and a team's site.
 
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
+import {parseComparison, parseMemo} from "../src/lib/analyses/compare/document.js";
 import {migrateCopies, resolveCopy} from "../src/lib/analyses/compare/sheet/migrate.js";
 import {applyOption} from "../src/lib/analyses/compare/sheet/sheet.js";
 import {formatSheet, parseSheet} from "../src/lib/analyses/compare/sheet/stored.js";
-import {parseComparison, parseMemo} from "../src/lib/analyses/compare/workbook.js";
 import {formatUsdInCurrency, getDisplayCurrency} from "../src/lib/common/text/currency.js";
 import {priceBookIds} from "../src/lib/inputs/catalog/price-books.js";
 import {parseAddress} from "../src/lib/inputs/scenario/address.js";
@@ -16,8 +16,8 @@ import {plan, type ScenarioInput} from "../src/library.js";
 import {catalog, priceBook} from "./support/library.js";
 import {readRecords} from "./support/released.js";
 
-/** A workbook with options, and the columns that the decision memo showed for it. */
-interface RecordedWorkbook {
+/** A document with options, and the columns that the decision memo showed for it. */
+interface RecordedDocument {
   readonly title: string;
   readonly columns: readonly {readonly name: string; readonly tco: string; readonly isSelected?: true}[];
   readonly link: string;
@@ -25,7 +25,7 @@ interface RecordedWorkbook {
 }
 
 const today = "2027-01-05";
-const workbooks = readRecords<RecordedWorkbook>("options-0.12.0");
+const documents = readRecords<RecordedDocument>("options-0.12.0");
 const books = await Promise.all(priceBookIds.map(priceBook));
 
 const context = {catalog, today, books};
@@ -69,25 +69,25 @@ const correctedTcos: Readonly<Record<string, string>> = {
   "€30,257": "€30,513"
 };
 
-const omitNames = ({columns}: RecordedWorkbook): string[] =>
+const omitNames = ({columns}: RecordedDocument): string[] =>
   columns.map(({tco, isSelected}) => describeColumn(correctedTcos[tco] ?? tco, isSelected)).sort();
 
-describe.each(workbooks)("a workbook with $title", (workbook) => {
+describe.each(documents)("a document with $title", (recorded) => {
   test("opens from its link with the TCO of each column", () => {
-    const {query = ""} = parseAddress(new URL(workbook.link, "https://example.com"));
+    const {query = ""} = parseAddress(new URL(recorded.link, "https://example.com"));
     const {input, problems} = parseScenarioQuery(query, catalog);
     expect(problems).toEqual([]);
-    expect(listColumns(input, extractPageSpecificQueryParams(query))).toEqual(omitNames(workbook));
+    expect(listColumns(input, extractPageSpecificQueryParams(query))).toEqual(omitNames(recorded));
   });
 
   test("opens from its file with the TCO of each column", () => {
-    const {input, comparison = ""} = parseScenarioFile(JSON.stringify(workbook.file), catalog);
-    expect(listColumns(input, comparison)).toEqual(omitNames(workbook));
+    const {input, comparison = ""} = parseScenarioFile(JSON.stringify(recorded.file), catalog);
+    expect(listColumns(input, comparison)).toEqual(omitNames(recorded));
   });
 });
 
 test("a file keeps the memo's text", () => {
-  const {comparison = ""} = parseScenarioFile(JSON.stringify(workbooks.at(-1)?.file), catalog);
+  const {comparison = ""} = parseScenarioFile(JSON.stringify(documents.at(-1)?.file), catalog);
   expect(parseMemo(comparison)).toEqual({
     decision: "Approve the first order.",
     decisionFor: "",
@@ -101,7 +101,7 @@ describe("a page", () => {
 
   test("that was saved as a web page opens with its options", () => {
     const {input, comparison = ""} = parseScenarioFile(read("web-page"), catalog);
-    expect(listColumns(input, comparison)).toEqual(omitNames(workbooks.at(-1) as RecordedWorkbook));
+    expect(listColumns(input, comparison)).toEqual(omitNames(documents.at(-1) as RecordedDocument));
     expect(parseComparison(comparison, catalog).copies[0]?.name).toBe("Two sites");
   });
 

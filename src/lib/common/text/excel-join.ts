@@ -1,4 +1,4 @@
-// Adds the columns of a second sheet to a workbook's table, by matching the names of their rows.
+// Adds the columns of a second sheet to an Excel file's table, by matching the names of their rows.
 
 import {group} from "d3-array";
 import {normalizeColumnName, type SheetJoin, type TableParseOptions} from "./tables.js";

@@ -33,7 +33,7 @@ export function isDecisionFor({decision, decisionFor}: Omit<MemoText, "rationale
   return listAmounts(decision).every((amount) => listAmounts(suggested).includes(amount));
 }
 
-export interface Workbook {
+export interface PlanDocument {
   /** The plan on screen. If there is a sheet, it is the selected option. */
   readonly value: ScenarioInput;
   readonly baseline: ScenarioInput;
@@ -69,7 +69,7 @@ const parameterNames = [
 ];
 
 /** Returns whether a parameter with its value, such as "w.nodes=500", holds the baseline, the options or the memo. */
-export const isWorkbookParameter = (parameter: string): boolean =>
+export const isDocumentParameter = (parameter: string): boolean =>
   parameterNames.some((name) => parameter.startsWith(`${name}=`));
 
 /** Returns the memo's text as link parameters, or "" if the user wrote none. */

@@ -1,13 +1,9 @@
-// Converts the sheets of an Excel workbook to CSV. This module is imported only when a user opens a workbook.
+// Converts the sheets of an Excel file to CSV. This module is imported only when a user opens an Excel file.
 
 import {greatest, max} from "d3-array";
 import {csvFormatRows} from "d3-dsv";
 import {strFromU8} from "fflate";
 import type {Sheet} from "read-excel-file/universal";
-import {type DecodedSheet, type DecodedTableText, findFileTooLargeError} from "./files.js";
-import {truncateErrorMessageList} from "./format.js";
-import {describeSheets, findSheet} from "./sheets.js";
-import {normalizeColumnName, type TableParseOptions} from "./tables.js";
 import {
   findTruncatedPath,
   listHiddenSheets,
@@ -15,22 +11,26 @@ import {
   readAllSheets,
   readSheetName,
   rejectOversize,
+  unzipExcelFile,
   unzipFiles,
-  unzipWorkbook,
   uses1904DateSystem,
   WORKBOOK_XML_PATH
-} from "./workbook-archive.js";
-import {findSheetLink, joinSheets} from "./workbook-join.js";
+} from "./excel-archive.js";
+import {findSheetLink, joinSheets} from "./excel-join.js";
+import {type DecodedSheet, type DecodedTableText, findFileTooLargeError} from "./files.js";
+import {truncateErrorMessageList} from "./format.js";
+import {describeSheets, findSheet} from "./sheets.js";
+import {normalizeColumnName, type TableParseOptions} from "./tables.js";
 
 /**
- * Converts an Excel workbook to CSV. Its text is that of the chosen sheet, the sheet that has the required columns, or
+ * Converts an Excel file to CSV. Its text is that of the chosen sheet, the sheet that has the required columns, or
  * else the likeliest sheet. Row numbers are preserved, and the notes list any hidden rows and the other sheets.
  *
- * @throws Error if no sheet matches or the workbook cannot be read
+ * @throws Error if no sheet matches or the Excel file cannot be read
  */
-export async function convertWorkbookToCsv(bytes: Uint8Array, spec: TableParseOptions): Promise<DecodedTableText> {
+export async function convertExcelToCsv(bytes: Uint8Array, spec: TableParseOptions): Promise<DecodedTableText> {
   // Choose the sheets by their first rows, so that large unrelated sheets are never parsed in full.
-  const {files, sheetSizes} = unzipWorkbook(bytes);
+  const {files, sheetSizes} = unzipExcelFile(bytes);
   const previews = (await readAllSheets(files, spec)).filter(({data}) => data?.length); // Chart sheets have no data.
   const getSize = (preview: Sheet) => sheetSizes.get(findTruncatedPath(preview) ?? "") ?? 0;
   const readable = previews.filter((preview) => !findFileTooLargeError(getSize(preview)));
