@@ -148,6 +148,27 @@ describe.each(laterPlans)("a plan from release $release: $flags", (saved) => {
   });
 });
 
+describe.each(readPlans("0.12.0").filter(({flags}) => flags.startsWith("fleets/")))(
+  "an imported plan from release 0.12.0: $flags",
+  (saved) => {
+    test.each([TODAY, "2028-01-04"])("keeps its hubs and assignments after a reimport on %s", async (today) => {
+      const list = files.read(saved.flags.split(" ")[0] ?? "");
+      const stored = [
+        ["--scenario", saved.file, saved.regions],
+        ["--approved", saved.approved, saved.approvedRegions]
+      ] as const;
+
+      for (const [flag, file, regions = []] of stored) {
+        const texts = {"list.csv": list, "plan.json": JSON.stringify(file)};
+        const {output} = await commandLine(`plan list.csv ${flag} plan.json --format json`, texts, {today});
+        expect(JSON.parse(output).regions, flag).toMatchObject(
+          regions.map(([name, managementClusters, managedFrom]) => ({name, managementClusters, managedFrom}))
+        );
+      }
+    });
+  }
+);
+
 describe("plan JSON from release 0.12.0", () => {
   // Corrected results apply to stored plans. These are the nodes, vCPU and GiB that they add to each file.
   const corrections = [
