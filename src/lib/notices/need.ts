@@ -33,12 +33,12 @@ export function describeNeed({inputs, ordered}: BomPlan, machines: string): stri
 
 /** Counts a plan's management clusters, such as "One management cluster per region" or "5 management clusters". */
 export function describeManagementClusters(plan: Plan): string {
-  const {clusters, regions} = plan.management;
+  const {clusters, regions, canary} = plan.management;
   const hubs = listHubs(plan);
   const isPerRegion =
     regions.length > 1 && regions.every(({managementClusters}) => managementClusters * regions.length === clusters);
   const count = isPerRegion ? clusters / regions.length : clusters;
   const text = count === 1 ? "One management cluster" : formatCount(count, "management clusters");
-  if (isPerRegion) return `${text} per region`;
-  return regions.length > hubs.length ? `${text} for ${regions.length} regions` : text;
+  const scope = isPerRegion ? " per region" : regions.length > hubs.length ? ` for ${regions.length} regions` : "";
+  return `${text}${scope}${canary === undefined ? "" : " plus a canary"}`;
 }

@@ -3,6 +3,7 @@ import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
 import {initialExampleScenario as xl} from "../../../src/lib/inputs/scenario/scale-tiers.js";
 import {planBom, withoutOrder} from "../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
+import {describeManagementClusters} from "../../../src/lib/notices/need.js";
 import {
   describeClusterCountReason,
   describeInfeasibilityOrExceededLimit,
@@ -75,4 +76,11 @@ describe("limiting factor summary", () => {
       /fits on one .* 5.5% of the 26,000 machines tested/
     );
   });
+});
+
+test("the Overview's lead counts the canary that the BOM prices", () => {
+  expect(describeManagementClusters(plan({clusters: 60}, catalog))).toBe("One management cluster");
+  expect(describeManagementClusters(plan({clusters: 60, upgradeFirst: "canary"}, catalog))).toBe(
+    "One management cluster plus a canary"
+  );
 });

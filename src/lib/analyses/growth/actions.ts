@@ -16,7 +16,7 @@ import {evaluateFleet} from "../../model/fleet/resolve-design.js";
 import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
 import {isSizedForGrowth} from "../../model/plan/bom-plan.js";
 import {listNodePoolResizes, type NodePoolResize, planInstalledNodes} from "../../model/plan/existing-design.js";
-import {getPlanHardwareTotals, getServerModel} from "../../model/plan/hardware.js";
+import {getPlanHardwareTotals, getServerModel, isProvidedByManagedService} from "../../model/plan/hardware.js";
 import type {Period} from "../../model/plan/periods.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {limitKinds, type ResourceKind} from "../../model/plan/resource-uses.js";
@@ -167,7 +167,11 @@ function initialOrderTasks(forecast: GrowthForecast): Task[] {
   const what = describeOrder(rows, catalog);
   if (!what && forecast.installed.length) return [];
 
-  const params = {what: what || "unpriced hardware", clusters};
+  const {plan} = now.period;
+  const managed = forecast.installed.length
+    ? 0
+    : plan.bill.filter((line) => line.role !== "etcd" && isProvidedByManagedService(line, plan)).length;
+  const params = {what: what || "unpriced hardware", clusters, managed: managed > 0 && managed};
   return [{kind: "order", id: "start", deadline: withoutLeadTime(date), params, path: vcpuPathAt(0)}];
 }
 

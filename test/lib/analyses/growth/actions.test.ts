@@ -110,3 +110,12 @@ describe("the schedule of actions that fleet growth requires", () => {
     expect(forecast?.actions.map(({what}) => what).filter((what) => what.startsWith("Start"))).toEqual([]);
   });
 });
+
+test("the launch step names the managed control planes", () => {
+  const input = {clusters: 24, provider: "aws", minManagementClusters: 2} as const;
+  const describeLaunch = (managedControlPlane: boolean) =>
+    JSON.stringify(summarize({...input, managedControlPlane}, aws).actions[0]);
+
+  expect(describeLaunch(true)).toContain(", with 2 managed control planes");
+  expect(describeLaunch(false)).not.toContain("managed");
+});
