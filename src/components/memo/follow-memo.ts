@@ -1,6 +1,7 @@
 // Rebuilds the decision memo whenever the scenario settles.
 
 import {buildDecisionMemo, type DecisionMemo} from "../../lib/analyses/compare/memo.js";
+import {findUnsurvived} from "../../lib/analyses/compare/sheet/sheet.js";
 import type {OptionList} from "../../lib/analyses/designs/options/rows.js";
 import {buildOverviewPageGrowthForecast, type OverviewPageGrowthForecast} from "../../lib/analyses/queries/overview.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
@@ -56,6 +57,7 @@ export function observeDecisionMemo(): AsyncGenerator<DecisionMemoState | undefi
     });
     store.on("settle", update);
     store.on("baseline", update);
+    store.on("sheet", () => store.isSettled && update());
     notify(undefined);
     update();
   });
@@ -67,7 +69,8 @@ function afterNextPaint(): Promise<void> {
 }
 
 async function buildState(store: ScenarioStore, pendingLayouts?: Promise<OptionList>): Promise<DecisionMemoState> {
+  const unsurvived = store.sheet && findUnsurvived(store.sheet);
   const [live, layouts] = await Promise.all([loadPricesAndComputePlan(store.catalog, store.value), pendingLayouts]);
-  const memo = buildDecisionMemo(live.bomPlan, live.catalog, getTodayIsoDate(), layouts);
+  const memo = buildDecisionMemo(live.bomPlan, live.catalog, getTodayIsoDate(), layouts, unsurvived);
   return {memo, forecast: {...live, value: buildOverviewPageGrowthForecast(memo.forecast)}, isPreview: !layouts};
 }

@@ -4,8 +4,8 @@ import {describePlace, identifyFamily, listOtherChoices, nameOptions} from "../.
 import {
   applyOption,
   findOption,
+  findUnsurvived,
   listOwnFacts,
-  type Sheet,
   type SheetOption
 } from "../../lib/analyses/compare/sheet/sheet.js";
 import {survivedFailureLabels} from "../../lib/analyses/designs/assessment/survival.js";
@@ -102,6 +102,7 @@ export async function loadSheet(
     const {request, input, figures} = column;
     const scenario = completeScenario(input, catalog);
     const description = figures && (request.place ? describeTerms(figures, scenario) : describeLayout(figures));
+    const unsurvived = findUnsurvived(sheet, option);
     const isFirst = loaded.findIndex((other) => other.option.id === option.id) === index;
     return {
       ...column,
@@ -117,7 +118,7 @@ export async function loadSheet(
       isSelected: option.id === stored.selected && isFirst,
       isRecommended: Boolean(request.isRecommended),
       ownFacts: listOwnFacts(sheet, option),
-      unsurvived: findUnsurvived(sheet, scenario),
+      unsurvived: unsurvived ? survivedFailureLabels[unsurvived] : "",
       storedId: store.sheet && findOption(stored, option.id)?.id
     };
   });
@@ -143,16 +144,4 @@ function describeTerms({cost}: ColumnFigures, scenario: Scenario): string {
   if (!cost?.priceRegions.length) return "On premises";
   const terms = `${cloudCommitmentTermLabels[scenario.commitment]} in ${formatList(cost.priceRegions)}`;
   return upperFirst([terms, cost.money.discount].filter(Boolean).join(", "));
-}
-
-const failuresBySize = ["none", "management-cluster", "region"];
-
-/** The shared failure to survive is the requirement. An option can be sized for less, to show what that saves. */
-function findUnsurvived({shared}: Sheet, {survive}: Scenario): string {
-  const required = (shared.survive ?? "none") as Scenario["survive"];
-  const isMet =
-    required === "none" ||
-    required === survive ||
-    (required !== "zone" && failuresBySize.indexOf(survive) > failuresBySize.indexOf(required));
-  return isMet ? "" : survivedFailureLabels[required];
 }

@@ -5,15 +5,16 @@ import {identifyFamily} from "../../lib/analyses/compare/sheet/names.js";
 import {
   applyOption,
   findOption,
+  findUnsurvived,
   getSelected,
   listOwnFacts,
   type Sheet,
   type SheetOption
 } from "../../lib/analyses/compare/sheet/sheet.js";
-import type {Option} from "../../lib/analyses/designs/options/rows.js";
+import type {Option, OptionList} from "../../lib/analyses/designs/options/rows.js";
 import {getSheet} from "../state/options.js";
 import type {ScenarioStore} from "../state/store.js";
-import {ask, askForOptions} from "../workers/ask.js";
+import {type AskOptions, ask, askForOptions} from "../workers/ask.js";
 import {type ColumnRequest, listOptionColumns, loadSheet, type PageColumn} from "./columns.js";
 
 /** A column with what decides its position. */
@@ -28,20 +29,21 @@ const levels = ["none", "management-cluster", "region"];
 export async function listLayoutColumns(store: ScenarioStore, channel: string): Promise<ColumnRequest[]> {
   const sheet = getSheet(store);
   const base = findBase(sheet);
-  const isBaseOnScreen = base.id === sheet.selected;
+  const isBaseOnScreen = base.id === sheet.selected && findUnsurvived(sheet) !== "zone";
   const [{columns}, own, other] = await Promise.all([
     loadSheet(store, listOptionColumns(store), channel),
     channel === "page" ? askForOptions(store.value) : ask("options", store.value, {args: ["short"], channel}),
     !isBaseOnScreen &&
-      ask("options", applyOption(sheet, base).input, {
+      askForLayouts(sheet, base, {
         args: ["short"],
         channel: `${channel}-base`,
         isDisposable: channel === "page"
       })
   ]);
 
-  // Advice to leave the plan on screen comes first. Otherwise, selecting a cloud or a what-if does not move the label.
-  const advised = other && !own.advice?.recommendation ? base : getSelected(sheet);
+  // Advice to leave the plan on screen comes first, unless it ignores the required failure. Otherwise, selecting a
+  // cloud or a what-if does not move the label.
+  const advised = other && (!own.advice?.recommendation || findUnsurvived(sheet)) ? base : getSelected(sheet);
   const best = (advised === base ? other || own : own).rows.find(({isRecommended}) => isRecommended);
   const recommended =
     best &&
@@ -82,9 +84,28 @@ export async function listLayoutColumns(store: ScenarioStore, channel: string): 
   ).map(({level: _level, hubs: _hubs, count: _count, ...request}) => request);
 }
 
+/** Resolves to an option's other layouts. Those without failover get a required zone reserve, even if it has none. */
+export async function askForLayouts(
+  sheet: Sheet,
+  option: SheetOption,
+  options: AskOptions<"options">
+): Promise<OptionList> {
+  const {input} = applyOption(sheet, option);
+  if (findUnsurvived(sheet, option) !== "zone") return ask("options", input, options);
+
+  const list = await ask("options", {...input, survive: "zone"}, options);
+  const rebased = new Map<Option, Option>();
+  for (const row of [...list.rows, ...list.defaults])
+    rebased.set(row, {...row, isCurrent: false, changes: {survive: "zone", ...row.changes}});
+
+  const rebase = (row: Option) => rebased.get(row) as Option;
+  return {...list, rows: list.rows.map(rebase), defaults: list.defaults.map(rebase)};
+}
+
 /**
  * Returns the option whose other layouts are suggested. It is the first, so that selecting a cloud or a what-if leaves
- * the suggestions as they are. An option that differs only in its layout has the same ones, and saves a second search.
+ * the suggestions as they are. An option that differs only in its layout has the same ones, and saves a second search,
+ * provided that it is sized for the required failure.
  */
 function findBase(sheet: Sheet): SheetOption {
   const selected = getSelected(sheet);
@@ -93,7 +114,7 @@ function findBase(sheet: Sheet): SheetOption {
   );
   const {approved, lockHardware, hubs, managedFrom, keptPlacement} = applyOption(sheet).input;
   const isPlaced = lockHardware || [hubs, managedFrom, keptPlacement].some((names) => names?.length);
-  const isAlike = first && !isPlaced && identifyFamily(first) === identifyFamily(selected);
+  const isAlike = first && !isPlaced && !findUnsurvived(sheet) && identifyFamily(first) === identifyFamily(selected);
   return !first || approved || isAlike ? selected : first;
 }
 

@@ -1,7 +1,7 @@
 // Builds the dialog that lists the document's options, and offers others to add.
 
 import {addCopy} from "../../lib/analyses/compare/sheet/migrate.js";
-import {applyOption, findOption} from "../../lib/analyses/compare/sheet/sheet.js";
+import {applyOption, findOption, findUnsurvived, getSelected} from "../../lib/analyses/compare/sheet/sheet.js";
 import {convertDollarAmountsInText, formatUsdInCurrency, getDisplayCurrency} from "../../lib/common/text/currency.js";
 import {getErrorMessage} from "../../lib/common/text/parse.js";
 import {describeScenarioChanges} from "../../lib/inputs/scenario/describe-changes.js";
@@ -27,6 +27,7 @@ import type {ScenarioStore} from "../state/store.js";
 import {deleteStoredScenario, listStoredScenarios} from "../state/stored-scenarios.js";
 import {ask} from "../workers/ask.js";
 import {createNameBox, onEnter, showOptionEditor} from "./edit-dialog.js";
+import {askForLayouts} from "./layout-columns.js";
 import {loadHostingTable} from "./place-columns.js";
 
 const CHANNEL = "add-option";
@@ -158,10 +159,10 @@ function renderWhatIf(store: ScenarioStore, close: () => void): ElementChild {
 }
 
 async function listLayouts(store: ScenarioStore): Promise<Offer[]> {
-  const {value} = store;
+  const sheet = getSheet(store);
   // The failure that only the plan on screen is sized for is no requirement.
-  const isRequired = (getSheet(store).shared.survive ?? undefined) === value.survive;
-  const {rows} = await ask("options", value, {args: ["all"], channel: CHANNEL, isDisposable: true});
+  const isRequired = (sheet.shared.survive ?? undefined) === store.value.survive || findUnsurvived(sheet) === "zone";
+  const {rows} = await askForLayouts(sheet, getSelected(sheet), {args: ["all"], channel: CHANNEL, isDisposable: true});
   return rows
     .filter(({isCurrent}) => !isCurrent)
     .map((row) => ({

@@ -2,7 +2,7 @@
 // and the assumptions. The comparison sheet supplies the other options.
 
 import {formatUsdInCurrency, getDisplayCurrency} from "../../common/text/currency.js";
-import {formatNumber, formatQuantity, lowerFirst} from "../../common/text/format.js";
+import {formatNumber, formatQuantity, lowerFirst, upperFirst} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import {cloudCommitmentTermLabels, type PriceBook} from "../../inputs/catalog/price-books.js";
 import type {PriceRow} from "../../inputs/catalog/price-schemas.js";
@@ -25,6 +25,7 @@ import {stateRisk} from "../decision/remedies.js";
 import {isCoveredElsewhere, isWarning} from "../decision/risk-kinds.js";
 import {MAX_TOP_RISKS, rankRisks} from "../decision/risks.js";
 import {findForecastMisses} from "../designs/assessment/requirements.js";
+import {describeUnsurvived, survivedFailureLabels} from "../designs/assessment/survival.js";
 import {formatBeforeLicenses, lacksHypervisorPrice} from "../designs/break-even.js";
 import type {Offer} from "../designs/offers/offer.js";
 import {getDesignName} from "../designs/options/names.js";
@@ -78,13 +79,23 @@ export interface DecisionMemo {
   readonly dataVersion: string;
 }
 
-/** @param list the plan's list of layouts, which prices failover and the remedies */
-export function buildDecisionMemo(bomPlan: BomPlan, catalog: Catalog, date: string, list?: OptionList): DecisionMemo {
+/**
+ * @param list the plan's list of layouts, which prices failover and the remedies
+ * @param unsurvived the failure that the comparison sheet requires, if the plan is not sized for it
+ */
+export function buildDecisionMemo(
+  bomPlan: BomPlan,
+  catalog: Catalog,
+  date: string,
+  list?: OptionList,
+  unsurvived?: Scenario["survive"]
+): DecisionMemo {
   const plan = bomPlan.ordered;
   const forecast = forecastGrowth(bomPlan.inputs, catalog, date);
   const obstacle = describeInfeasibility(plan, catalog) || describeMissingPrice(plan);
   const problem = describeInfeasibilityOrExceededLimit(plan, catalog);
-  const misses = findForecastMisses(forecast);
+  const shortfall = unsurvived ? [describeUnsurvived(unsurvived, catalog)] : [];
+  const misses = [...shortfall, ...findForecastMisses(forecast).map(({message}) => message)];
   const redundancyGap = explainMissingNPlusOneRedundancy(analyzeZoneClusterAndRegionOutages(plan, catalog), catalog);
   const actions = buildActionPlan(forecast, catalog).map((action) => formatActionWithDeadlineAndReason(action, date));
 
@@ -106,7 +117,7 @@ export function buildDecisionMemo(bomPlan: BomPlan, catalog: Catalog, date: stri
 
   const warnsOfRisk = !obstacle && top[0]?.kind === "decisive";
   const biggest = warnsOfRisk && (problem ? risks[0] : formatMessage(catalog, "biggest-risk", {risk: risks[0]}));
-  const warnings = obstacle ? [] : [...misses.map(({message}) => message), problem, biggest || ""];
+  const warnings = obstacle ? [] : [...misses, problem, biggest || ""];
   const workloadLicensesUsd = sumWorkloadLicenses(forecast);
   return {
     title: formatMessage(catalog, "memo-title", {name: bomPlan.inputs.name}),
@@ -124,7 +135,7 @@ export function buildDecisionMemo(bomPlan: BomPlan, catalog: Catalog, date: stri
     decision: problem || misses.length ? "" : describeRequestedDecision(forecast, Boolean(redundancyGap)),
     guideGap: describeGuideGap(bomPlan, catalog),
     excludedCosts: listLargestExcludedCosts(bomPlan, catalog),
-    risks: risks.filter(Boolean),
+    risks: risks.toSpliced(Number(warnsOfRisk), 0, ...shortfall).filter(Boolean),
     openIssues: [
       // The limits that a failover would exceed are for the appendix.
       ...(gap && gap.text !== redundancyGap ? [redundancyGap] : []),
@@ -133,10 +144,27 @@ export function buildDecisionMemo(bomPlan: BomPlan, catalog: Catalog, date: stri
         ranked.filter((risk) => !top.includes(risk))
       )
     ],
-    assumptions: listAssumptions(forecast, date),
+    assumptions: stateRequiredFailure(listAssumptions(forecast, date), plan.scenario, unsurvived),
     prices: describePrices(forecast),
     dataVersion: catalog.version
   };
+}
+
+/** Replaces the failure that the plan is sized for with the required one, by which the options are judged. */
+function stateRequiredFailure(
+  groups: readonly FormattedScenarioSettingGroup[],
+  {survive}: Scenario,
+  required: Scenario["survive"] | undefined
+): readonly FormattedScenarioSettingGroup[] {
+  if (!required) return groups;
+
+  const value = `${upperFirst(survivedFailureLabels[required])} (this option is sized for ${survivedFailureLabels[survive]})`;
+  return groups.map((group) => ({
+    ...group,
+    assumptions: group.assumptions.map((each) =>
+      each.label === scenarioFields.survive.label ? {...each, value} : each
+    )
+  }));
 }
 
 /** The text says "selected", never "recommended", because the user makes the choice. */

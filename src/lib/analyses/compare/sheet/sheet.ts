@@ -3,7 +3,7 @@
 import {memoize} from "../../../common/engine/memoize.js";
 import type {PriceBook} from "../../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
-import {type ScenarioInput, scenarioFields} from "../../../inputs/scenario/fields.js";
+import {type Scenario, type ScenarioInput, scenarioFields} from "../../../inputs/scenario/fields.js";
 import {findConflictBetweenScenarioFields, omitFieldsWithNoEffect} from "../../../inputs/scenario/scenario.js";
 import {addScope, type Cells, filterCells, isSameCell, joinCells, nameFact, toCells, toSettings} from "./cells.js";
 
@@ -68,6 +68,22 @@ const apply = memoize((shared: Cells, changes: Cells): AppliedOption => {
 /** Returns the plan that an option makes of the shared one. */
 export const applyOption = (sheet: Sheet, option = getSelected(sheet)): AppliedOption =>
   apply(sheet.shared, option.changes);
+
+const failuresBySize = ["none", "management-cluster", "region"];
+
+/**
+ * Returns the failure that every option must survive, if an option is not sized for it. The shared value is the
+ * requirement, and the option's own is its reserve. A reserve for failover does not cover a zone.
+ */
+export function findUnsurvived(sheet: Sheet, option = getSelected(sheet)): Scenario["survive"] | undefined {
+  const required = (sheet.shared.survive ?? "none") as Scenario["survive"];
+  const {survive = "none"} = applyOption(sheet, option).input;
+  const isMet =
+    required === "none" ||
+    required === survive ||
+    (required !== "zone" && failuresBySize.indexOf(survive) > failuresBySize.indexOf(required));
+  return isMet ? undefined : required;
+}
 
 /** Selects an option if it applies. That writes no cell, so it cannot lose one. */
 export function selectOption(sheet: Sheet, id: number): Sheet {

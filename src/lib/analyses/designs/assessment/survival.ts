@@ -6,6 +6,7 @@ import type {MessageParams} from "../../../common/text/message-template.js";
 import {formatMessage, type MessageKey} from "../../../inputs/catalog/messages.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {getBomRoleDisplayName} from "../../../inputs/catalog/vocabulary.js";
+import type {Scenario} from "../../../inputs/scenario/fields.js";
 import {formatLimitUsage} from "../../../model/base/limits.js";
 import {
   failsOverWithinRegion,
@@ -29,6 +30,10 @@ export const survivedFailureLabels = {
   "management-cluster": "a management cluster",
   region: "a region"
 } as const;
+
+/** Says that a plan keeps no reserve for a required failure, in the words of the comparison sheet. */
+export const describeUnsurvived = (required: Scenario["survive"], catalog: Catalog): string =>
+  `${formatMessage(catalog, "layout-row/misses", {failure: survivedFailureLabels[required]})}.`;
 
 type Obstacle = readonly [messageId: MessageKey<"survive">, params?: MessageParams];
 
