@@ -3,6 +3,7 @@
 import {max, sum} from "d3-array";
 import {getDisplayCurrency} from "../../common/text/currency.js";
 import {splitSentences} from "../../common/text/format.js";
+import {isConfined} from "../../inputs/scenario/residency.js";
 import {countManageableClusters} from "../../model/plan/capacity.js";
 import {describeLicenses} from "../../notices/workload-licenses.js";
 import {groupBom} from "../bom/groups.js";
@@ -44,6 +45,8 @@ export interface ColumnFigures extends DesignFigures {
 export interface ColumnOutlook extends LargestFailures {
   /** The region whose loss `regionFailure` describes. */
   readonly region: string;
+  /** Whether other hubs take over clusters from that region without new hardware, whichever reserve was asked for. */
+  readonly failsOver: boolean;
   /** The longest round trip in ms after that failover, if it exceeds the maximum. */
   readonly slowTakeoverMs: number | undefined;
   /** The title of the risk that could change the decision, or "". Amounts are in USD. */
@@ -76,9 +79,14 @@ export function measureColumn(forecast: GrowthForecast, region?: string): Column
 
 function assessOutlook(forecast: GrowthForecast, region: string): ColumnOutlook {
   const decisive = listDesignRisks(forecast).find(({kind}) => kind === "decisive");
+  const failures = summarizeLargestFailures(forecast.plan, forecast.catalog, MAX_TESTED_HUBS, region);
+  const {isCovered, unmanaged} = failures.regionFailure;
+  const {demand, scenario} = forecast.plan;
+  const isHub = demand.managementClusters.some((cluster) => cluster.region === region);
   return {
-    ...summarizeLargestFailures(forecast.plan, forecast.catalog, MAX_TESTED_HUBS, region),
+    ...failures,
     region,
+    failsOver: isCovered && isHub && (unmanaged > 0 || !isConfined(region, scenario)),
     slowTakeoverMs: max(toLinkRows(forecast.plan, forecast.catalog), ({failedHub, slow, roundTripMs}) =>
       failedHub === region && slow ? roundTripMs : undefined
     ),

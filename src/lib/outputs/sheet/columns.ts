@@ -70,10 +70,10 @@ export function listShortfalls({figures, unsurvived}: Column): string[] {
 
 /** An option can fail over today without a reserve for that failure. Its two cells must not contradict each other. */
 function describeMissingReserve(failure: string, figures: ColumnFigures | undefined): string {
-  const {outlook, hubs = []} = figures ?? {};
+  const outlook = figures?.outlook;
   const failsOver =
     failure === "a region"
-      ? outlook?.regionFailure.isCovered && hubs.includes(outlook.region)
+      ? outlook?.failsOver
       : failure === "a management cluster" && outlook?.clusterFailure.isCovered;
   return failsOver
     ? `Keeps no reserve for the loss of ${failure}, so it fails over only while it has unused capacity`

@@ -181,12 +181,12 @@ const createRegionFailureRow = (sheet: ComparisonSheet): Row => ({
     if (!outlook) return undefined;
     if (!Object.hasOwn(counts, outlook.region)) return {text: "Not in its fleet"};
 
-    const {isCovered, unmanaged, brief, impact} = outlook.regionFailure;
+    const {unmanaged, brief, impact} = outlook.regionFailure;
     const history = outlook.historyRegions.includes(outlook.region) ? "Metrics history is lost" : "";
     const distance = outlook.slowTakeoverMs && `Then ${formatMs(outlook.slowTakeoverMs)}, over the limit`;
-    const isHub = hubs.includes(outlook.region);
-    if (isCovered && isHub && (unmanaged > 0 || level === "region"))
-      return {text: "Fails over", tone: "good", note: [distance, history].filter(Boolean).join(". ")};
+    const proviso = level === "none" && "While it has unused capacity";
+    if (outlook.failsOver)
+      return {text: "Fails over", tone: "good", note: [proviso, distance, history].filter(Boolean).join(". ")};
     if (!unmanaged) return {text: "Others stay managed", note: history};
     return {
       text: hubs.length > 1 ? impact : "Management stops",
