@@ -1,7 +1,7 @@
 // Dispatches a parsed command to its handler, and implements the plan, explain, compare and risk commands.
 
 import {comparePlansOnAllMetrics, type NamedPlanToCompare} from "../lib/analyses/compare/compare.js";
-import {explainDifferences} from "../lib/analyses/compare/reasons/reasons.js";
+import {alignHorizon, explainDifferences} from "../lib/analyses/compare/reasons/reasons.js";
 import {summarizeLedger} from "../lib/analyses/designs/assessment/ledger-summary.js";
 import {findForecastMisses} from "../lib/analyses/designs/assessment/requirements.js";
 import {explainPlanValueInAnyLayout} from "../lib/analyses/designs/candidates/explain.js";
@@ -165,13 +165,17 @@ async function runCompare(call: CliInvocation, parsed: ParsedCommand): Promise<P
     printIgnoredInputs(planned.ordered, call.files, `${file}: `);
     const forecast = forecastGrowth(input, pricedCatalog, today);
     forecasts.push(forecast);
+    const ledger = summarizeLedger(forecast);
+    const [first] = plans;
+    const aligned = first && alignHorizon(first.bomPlan.inputs, first.ledger, ledger);
     plans.push({
       name: saved.name || file,
       bomPlan: planned,
       plan: planned.ordered,
       catalog: pricedCatalog,
       money: forecast.money,
-      ledger: summarizeLedger(forecast),
+      ledger,
+      alignedBaseline: aligned && summarizeLedger(forecastGrowth(aligned, first.catalog, forecast.growth.today)),
       amortizedTotalUsd: specifiesGrowth(planned.inputs) ? forecast.months.at(-1)?.spent?.plan : undefined
     });
   }

@@ -77,10 +77,12 @@ async function renderReasons(state: ReasonsState): Promise<Reasons> {
   const loaded = await loading.catch(() => undefined);
   if (!loaded) return {};
 
-  const [{explainChanges}, before, after] = loaded;
+  const [{alignHorizon, explainChanges}, before, after] = loaded;
+  const aligned = alignHorizon(baseline.input, before, after);
+  const alignedBaseline = aligned && (await ask("ledger", aligned, {channel: "aligned"}).catch(() => undefined));
   const lines = explainChanges(
     {bomPlan: baseline.bomPlan, ledger: before},
-    {bomPlan: live.bomPlan, ledger: after},
+    {bomPlan: live.bomPlan, ledger: after, alignedBaseline},
     live.currency,
     verdict !== undefined
   ).map(({change, cause}) => el("p", "", el("b", "", `${change}:`), ` ${cause}.`));

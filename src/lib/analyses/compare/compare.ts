@@ -44,6 +44,8 @@ export interface NamedPlanToCompare {
   readonly money?: ForecastCostTotals | undefined;
   /** The parts of the TCO, which explain how it differs from another plan's. */
   readonly ledger?: LedgerSummary | undefined;
+  /** The ledger of the first plan at this plan's horizon, if the two horizons differ. */
+  readonly alignedBaseline?: LedgerSummary | undefined;
 }
 
 /** The label and unit of each metric on which plans can be compared, in display order. */

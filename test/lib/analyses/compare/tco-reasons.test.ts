@@ -1,6 +1,6 @@
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
-import {explainDifferences} from "../../../../src/lib/analyses/compare/reasons/reasons.js";
+import {alignHorizon, explainDifferences} from "../../../../src/lib/analyses/compare/reasons/reasons.js";
 import {summarizeLedger} from "../../../../src/lib/analyses/designs/assessment/ledger-summary.js";
 import {forecastGrowth, type GrowthForecast} from "../../../../src/lib/analyses/growth/forecast.js";
 import {getDisplayCurrency} from "../../../../src/lib/common/text/currency.js";
@@ -14,10 +14,15 @@ const TODAY = "2026-12-31";
 const forecast = (input: ScenarioInput) => forecastGrowth(input, catalogs[resolvePriceBookId(input)], TODAY);
 
 function explain(baseline: ScenarioInput, changes: ScenarioInput): string[] {
-  const sides = [baseline, {...baseline, ...changes}]
-    .map(forecast)
-    .map((each) => ({bomPlan: each.bomPlan, ledger: summarizeLedger(each)}));
-  return explainDifferences(sides, getDisplayCurrency(baseline))[1] ?? [];
+  const summarize = (input: ScenarioInput) => ({
+    bomPlan: forecast(input).bomPlan,
+    ledger: summarizeLedger(forecast(input))
+  });
+  const before = summarize(baseline);
+  const after = summarize({...baseline, ...changes});
+  const aligned = alignHorizon(baseline, before.ledger, after.ledger);
+  const alignedBaseline = aligned && summarize(aligned).ledger;
+  return explainDifferences([before, {...after, alignedBaseline}], getDisplayCurrency(baseline))[1] ?? [];
 }
 
 const countServers = ({months}: GrowthForecast, month: number) =>
@@ -87,6 +92,32 @@ describe("the first reason for a change in TCO", () => {
 
   test("is absent if only a budget changes", () => {
     expect(explain(steady, {totalBudget: 250_000})).toEqual([]);
+  });
+});
+
+describe("another planning horizon", () => {
+  const fleet: ScenarioInput = {clusters: 150, machines: 1_800, provider: "azure", growthPercent: 0};
+  const hosted = {hostedControlPlanes: "kamaji"} as const;
+
+  test.each<[string, ScenarioInput]>([
+    ["alone", {horizon: 24}],
+    ["beside a change that costs more", {horizon: 24, ...hosted}],
+    ["as an end date", {by: "2029-01", ...hosted}]
+  ])("costs the baseline's last 12 months %s", (_, changes) => {
+    const saved = 12 * (forecast(fleet).money?.eachMonth ?? Number.NaN);
+    expect(explain(fleet, changes)[0]).toContain(`shorter (−$${format(saved)})`);
+  });
+
+  test("leaves another change the cost that it has over the same months", () => {
+    const [, reason] = explain(fleet, {horizon: 24, oneTimeCosts: {racks: 500_000}});
+    expect(reason).toContain("(+$500,000)");
+  });
+
+  test("is priced in the same way by headroom compare", async () => {
+    const changes = {horizon: 24, ...hosted};
+    const files = {"a.json": JSON.stringify(fleet), "b.json": JSON.stringify({...fleet, ...changes})};
+    const text = await commandOutput(["compare", "a.json", "b.json", "--format", "json", "--today", TODAY], files);
+    expect(JSON.parse(text).scenarios[1].reasons).toEqual(explain(fleet, changes));
   });
 });
 

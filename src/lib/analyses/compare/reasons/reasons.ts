@@ -6,7 +6,7 @@ import {evaluateAsNumbers} from "../../../common/engine/value.js";
 import {USD} from "../../../common/text/currency.js";
 import {formatList} from "../../../common/text/format.js";
 import {findChangedSettings} from "../../../inputs/scenario/describe-changes.js";
-import type {Scenario} from "../../../inputs/scenario/fields.js";
+import type {Scenario, ScenarioInput} from "../../../inputs/scenario/fields.js";
 import {type BomTier, bomTiers} from "../../../inputs/tiers/registry.js";
 import type {BomPlan} from "../../../model/plan/bom-plan.js";
 import {hasOwnedPools} from "../../../model/plan/existing-design.js";
@@ -18,7 +18,7 @@ import {explainClusterCount, explainRemoteRegions} from "./count.js";
 import {explainMetrics, explainRetention} from "./metrics.js";
 import {explainPools} from "./pools.js";
 import {explainSameServers, explainServers} from "./servers.js";
-import {explainTcoChange, type TcoReason} from "./tco.js";
+import {explainHorizon, explainTcoChange, type TcoReason} from "./tco.js";
 import {type ChangeReason, type Finding, mapPair, type Pair, type WhatIf} from "./what-if.js";
 
 export {keepServer} from "./keep-server.js";
@@ -36,10 +36,27 @@ const MAX_MAIN_PART_RATIO = 1.5;
 export interface ExplainedPlan {
   readonly bomPlan: BomPlan;
   readonly ledger?: LedgerSummary | undefined;
+  /** The ledger of the baseline at this plan's horizon. It is required if the horizons differ: see `alignHorizon()`. */
+  readonly alignedBaseline?: LedgerSummary | undefined;
 }
 
 /**
- * Gives up to three reasons for a what-if: another server model, the main change in the TCO, and then the hardware.
+ * Returns the baseline's scenario at a what-if's planning horizon, or `undefined` if it already has that horizon. Its
+ * TCO separates the cost of the horizon from that of the other changes.
+ */
+export function alignHorizon(
+  baseline: ScenarioInput,
+  before: LedgerSummary | undefined,
+  after: LedgerSummary | undefined
+): ScenarioInput | undefined {
+  if (!before || !after || before.money.months === after.money.months) return undefined;
+  const {by: _, ...withoutEndDate} = baseline;
+  return {...withoutEndDate, horizon: after.money.months};
+}
+
+/**
+ * Gives up to three reasons for a what-if: another horizon, another server model, the main change in the TCO, and then
+ * the hardware.
  *
  * @param hasVerdict whether `judgeBaselineOrder()` comes first, and takes the place of the reasons for other servers
  */
@@ -56,15 +73,18 @@ export function explainChanges(
   if (!changed.length) return [];
 
   const whatIf: WhatIf = {bomPlans, plans, changed};
-  if (!before.ledger || !after.ledger) return explainHardware(whatIf).slice(0, MAX_REASONS);
+  const isSameHorizon = before.ledger?.money.months === after.ledger?.money.months;
+  const aligned = isSameHorizon ? before.ledger : after.alignedBaseline;
+  if (!before.ledger || !after.ledger || !aligned) return explainHardware(whatIf).slice(0, MAX_REASONS);
 
-  const parts = explainTcoChange([before.ledger, after.ledger], currency, catalog);
+  const horizon = isSameHorizon ? [] : [explainHorizon([before.ledger, aligned], currency, catalog)];
+  const parts = explainTcoChange([aligned, after.ledger], currency, catalog);
   const allHardware = explainHardware(whatIf, parts);
-  const sameServers = (!parts.length && explainSameServers(whatIf)) || [];
+  const sameServers = (isSameHorizon && !parts.length && explainSameServers(whatIf)) || [];
   const shown = parts.filter(({followsNodes}) => !followsNodes || !allHardware.length);
 
   // The main part comes before the hardware, and so does the next one if the main part is far from the whole change.
-  const ratio = (parts[0]?.usd ?? 0) / (after.ledger.money.tco - before.ledger.money.tco);
+  const ratio = (parts[0]?.usd ?? 0) / (after.ledger.money.tco - aligned.money.tco);
   const isFar = ratio <= 0 || Math.max(ratio, 1 / ratio) > MAX_MAIN_PART_RATIO;
   const largest = parts.slice(0, isFar ? 2 : 1);
   const leading = shown[0] === parts[0] ? shown.filter((part) => largest.includes(part)) : [];
@@ -73,7 +93,7 @@ export function explainChanges(
   const purchase = leading.find(({id}) => id === "server-model" || id === "first-servers");
   const shortage = purchase && allHardware.find(({cause}) => cause === explainServers(whatIf)?.cause);
   const hardware = allHardware.filter((reason) => reason !== shortage);
-  const reasons = [sameServers, leading, hardware, shown.slice(leading.length)].flat();
+  const reasons = [horizon, sameServers, leading, hardware, shown.slice(leading.length)].flat();
   if (hasVerdict) {
     const replaced = [parts.find(({id}) => id === "server-model")?.cause, explainServers(whatIf)?.cause];
     return reasons.filter(({cause}) => !replaced.includes(cause)).slice(0, MAX_REASONS - 1);

@@ -35,8 +35,9 @@ const MIN_SHARE_OF_LARGEST = 0.05;
 const MAIN_SHARE = 0.5;
 
 /**
- * Lists the parts of a change in TCO. Another server model comes first, then the largest part in the direction of the
- * change, and the others by size. A part whose two amounts round to the same figure is left out.
+ * Lists the parts of a change in TCO between two ledgers of the same number of months. Another server model comes
+ * first, then the largest part in the direction of the change, and the others by size. A part whose two amounts round
+ * to the same figure is left out.
  */
 export function explainTcoChange(ledgers: Pair<LedgerSummary>, currency: Currency, catalog: Catalog): TcoReason[] {
   const [before, after] = mapPair(ledgers, ({money}) => money);
@@ -44,10 +45,7 @@ export function explainTcoChange(ledgers: Pair<LedgerSummary>, currency: Currenc
   if (Math.abs(change) < 1) return [];
 
   const format = (usd: number) => formatUsdInCurrency(usd, currency);
-  const parts: Part[] =
-    before.months === after.months
-      ? [...listPurchases(ledgers, change), ...listSpending(ledgers, change, format)]
-      : [{id: "horizon", usd: change, params: {months: after.months, oldMonths: before.months}}];
+  const parts = [...listPurchases(ledgers, change), ...listSpending(ledgers, change, format)];
   const bySize = sort(parts, ({usd}) => -Math.abs(usd));
   const main = bySize.find(({usd}) => usd * change > 0);
   const minUsd = Math.max(1, MIN_SHARE_OF_LARGEST * Math.abs(bySize[0]?.usd ?? 0));
@@ -62,12 +60,25 @@ export function explainTcoChange(ledgers: Pair<LedgerSummary>, currency: Currenc
   return sort(bySize, (part) => (isNewModel(part) ? 0 : part === main ? 1 : 2))
     .filter((part) => part === main || isNewModel(part) || Math.abs(part.usd) >= minUsd)
     .filter(({params}) => !params?.amount || params.amount !== params.oldAmount)
-    .map(({id, usd, params, followsNodes = false}) => {
-      const all = {...shared, ...params, isHigher: usd > 0};
-      const amount = `${usd > 0 ? "+" : ""}${format(usd)}`;
-      const change = formatMessage(catalog, `tco-change/${id}`, all) + (Math.abs(usd) >= 1 ? ` (${amount})` : "");
-      return {id, usd, followsNodes, change, cause: formatMessage(catalog, `tco-cause/${id}`, all)};
-    });
+    .map((part) => describePart({...part, params: {...shared, ...part.params}}, currency, catalog));
+}
+
+/** Prices a change of the planning horizon, from the ledgers of one plan at both horizons. */
+export function explainHorizon(ledgers: Pair<LedgerSummary>, currency: Currency, catalog: Catalog): TcoReason {
+  const [oldMonths, months] = mapPair(ledgers, ({money}) => money.months);
+  const usd = subtract(mapPair(ledgers, ({money}) => money.tco));
+  return describePart(
+    {id: "horizon", usd, params: {months, oldMonths, isLonger: months > oldMonths}},
+    currency,
+    catalog
+  );
+}
+
+function describePart({id, usd, params, followsNodes = false}: Part, currency: Currency, catalog: Catalog): TcoReason {
+  const all = {...params, isHigher: usd > 0};
+  const amount = `${usd > 0 ? "+" : ""}${formatUsdInCurrency(usd, currency)}`;
+  const change = formatMessage(catalog, `tco-change/${id}`, all) + (Math.abs(usd) >= 1 ? ` (${amount})` : "");
+  return {id, usd, followsNodes, change, cause: formatMessage(catalog, `tco-cause/${id}`, all)};
 }
 
 const subtract = ([before, after]: Pair<number>): number => after - before;
