@@ -151,6 +151,15 @@ function bomBreakdown(view: CostPagePlansAndForecasts, by: "tier" | "region"): H
       cells: [...shareCells(segments, largest, total.amortized), ...cells(group, groupsBefore.get(group.key), getPath)]
     };
   };
+  const removedRows = [...groupsBefore.values()]
+    .filter((group) => keys.some((key) => group[key]) && !groups.some(({key}) => key === group.key))
+    .map(
+      (group): MoneyTableRow => ({
+        label: group.name,
+        cells: ["", "–", ...cells(sumBomLines([]), group, () => "")],
+        kind: "quiet"
+      })
+    );
   const hasAddedPurchase = bom.lines.some(({id}) => isFirstOrderLineId(id));
   const totalPath = (key: BomCostColumnKey) =>
     key === "upfront" && hasAddedPurchase ? "" : `cost.${columns[key].planField}.plan`;
@@ -158,7 +167,7 @@ function bomBreakdown(view: CostPagePlansAndForecasts, by: "tier" | "region"): H
   return renderMoneyTable(
     `Cost by ${by}`,
     [upperFirst(by), "", "Share", ...keys.map((key) => columns[key].heading)],
-    groups.map(toRow),
+    [...groups.map(toRow), ...removedRows],
     [{label: "Total", cells: ["", "", ...cells(total, sumBomLines(before.lines), totalPath)], kind: "total"}]
   );
 }

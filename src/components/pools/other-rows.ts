@@ -1,7 +1,8 @@
 // Renders the rows of the full BOM that are not node pools: servers, buckets, services, other costs and the total.
 
-import {type Bom, type BomLine, isFirstOrderLineId} from "../../lib/analyses/bom/bom.js";
-import {type BomGroup, describeBomLineSizes, groupBom, sumBomLines} from "../../lib/analyses/bom/groups.js";
+import {isFirstOrderLineId} from "../../lib/analyses/bom/bom.js";
+import {type BomGroup, describeBomLineSizes, sumBomLines} from "../../lib/analyses/bom/groups.js";
+import type {PairedRow, PairedRows} from "../../lib/analyses/hardware/paired-rows.js";
 import {type CurrentAndBaselinePlans, type FigureColumns, isListedGroup} from "../bom-table.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import {dimUntilServerIsChosen} from "../state/live-plan.js";
@@ -27,27 +28,40 @@ export function renderServerRows(view: CurrentAndBaselinePlans, columnCount: num
 
 export function renderOtherRows(
   {live, forecast}: CurrentAndBaselinePlans,
-  {bom, before, renderCells}: FigureColumns,
-  isOther: (line: BomLine) => boolean,
+  {renderCells}: FigureColumns,
+  {others, removed}: PairedRows,
   columnCount: number
 ): HTMLElement[] {
-  const listGroups = (each: Bom) =>
-    groupBom({...each, lines: each.lines.filter(isOther)}, "line").filter(isListedGroup);
-  const groupsBefore = listGroups(before);
-  const renderRow = (group: BomGroup) => {
-    const baseline = groupsBefore.find(({key}) => key === group.key) ?? sumBomLines([]);
+  const renderLabels = (group: BomGroup, place = "") => [
+    el("th", {scope: "row"}, group.tier && renderSwatch(group.tier), group.name),
+    el(
+      "td",
+      "specification",
+      group.tier && describeBomLineSizes(group.lines).join(", "),
+      place && el("small", "", place)
+    )
+  ];
+  const renderRow = ({group, before}: PairedRow) => {
     const row = el(
       "tr",
       "",
-      el("th", {scope: "row"}, group.tier && renderSwatch(group.tier), group.name),
-      el("td", "specification", group.tier && describeBomLineSizes(group.lines).join(", ")),
-      renderCells(group, baseline, group.condition || undefined)
+      renderLabels(group),
+      renderCells(group, sumBomLines(before), group.condition || undefined)
     );
     return isFirstOrderLineId(group.key) ? dimElementWhenStale(row, forecast?.input === live.input) : row;
   };
+  const renderRemovedRow = (group: BomGroup) => {
+    const place = [...new Set(group.lines.map(({region}) => region))].join(", ");
+    return el("tr", "quiet removed", renderLabels(group, place), renderCells(sumBomLines([]), group, undefined));
+  };
+  const addTitle = (title: string, rows: HTMLElement[]) =>
+    rows.length ? [renderGroupTitle(title, columnCount), ...rows] : [];
 
-  const rows = listGroups(bom).map(renderRow);
-  return rows.length ? [renderGroupTitle("Other items", columnCount), ...rows] : [];
+  const listed = others.filter(({group, before}) => isListedGroup(group) || sumBomLines(before).amortized);
+  return [
+    ...addTitle("Other items", listed.map(renderRow)),
+    ...addTitle("Removed from the baseline", removed.filter(isListedGroup).map(renderRemovedRow))
+  ];
 }
 
 export function renderTotalRow({bom, before, renderCells}: FigureColumns): HTMLElement {

@@ -1,9 +1,9 @@
 // Renders the full BOM, whose node pools open for editing. Its rows stay in the document, so that an input keeps the focus.
 
 import {index, sum} from "d3-array";
-import type {Bom, BomLine} from "../../lib/analyses/bom/bom.js";
-import {groupLines, sumBomLines} from "../../lib/analyses/bom/groups.js";
+import {sumBomLines} from "../../lib/analyses/bom/groups.js";
 import {lockHardware, planAutomaticHardware} from "../../lib/analyses/hardware/edits.js";
+import {type PairedRow, pairBomRows} from "../../lib/analyses/hardware/paired-rows.js";
 import type {PoolGroup, PoolRow} from "../../lib/analyses/hardware/pool-rows.js";
 import {getPoolKey, groupPoolRows, listPoolRows} from "../../lib/analyses/hardware/pool-rows.js";
 import {listNodeSizeOptions} from "../../lib/analyses/hardware/size-options.js";
@@ -90,6 +90,7 @@ export function createPoolTable(showsPool?: (row: PoolRow) => boolean): Updatabl
     const rowsBefore = listPoolRows(baseline.plan, baseline.catalog);
     const automatic = index(view.isExisting ? allRows : listAutomaticRows(view.live.bomPlan, catalog), getPoolKey);
     const poolGroups = groupPoolRows(allRows, byRegion);
+    const paired = pairBomRows(columns.bom, poolGroups, columns.before, rowsBefore);
     const bodies = poolGroups.flatMap((poolGroup, position) => {
       const groupName = describeGroup(poolGroup);
       const region = getSelectedRegion(poolGroup.regions[0] ?? "", view.plan.scenario.regions);
@@ -102,11 +103,7 @@ export function createPoolTable(showsPool?: (row: PoolRow) => boolean): Updatabl
           const section = rowsByKey.get(key) ?? createPoolRow(Boolean(showsPool));
           rowsByKey.set(key, section);
 
-          const group = groupLines(rows[0].name, selectLines(columns.bom, rows));
-          const before = selectLines(
-            columns.before,
-            rowsBefore.filter((row) => keys.includes(getPoolKey(row)))
-          );
+          const {group, before} = paired.pools.get(key) as PairedRow;
           const figures = columns.renderCells(group, sumBomLines(before), group.condition);
           const automaticUsd = sum(keys, (each) => automatic.get(each)?.usdPerMonth);
           section.show({view, rows, groupName, group, figures, options, automaticUsd, outlook, simulation});
@@ -119,12 +116,8 @@ export function createPoolTable(showsPool?: (row: PoolRow) => boolean): Updatabl
     placeChildren(table, showsPool ? [head, ...bodies] : [head, servers, ...bodies, others, foot]);
     if (showsPool) return;
 
-    const poolLines = new Set([...selectLines(columns.bom, allRows), ...selectLines(columns.before, rowsBefore)]);
     patchChildren(servers, renderServerRows(state, headings.length));
-    patchChildren(
-      others,
-      renderOtherRows(state, columns, (line) => !poolLines.has(line), headings.length)
-    );
+    patchChildren(others, renderOtherRows(state, columns, paired, headings.length));
     patchChildren(foot, [renderTotalRow(columns)]);
 
     const canSplit = byRegion || poolGroups.some(({regions}) => regions.length > 1);
@@ -142,9 +135,6 @@ export function createPoolTable(showsPool?: (row: PoolRow) => boolean): Updatabl
 
   return {element, show};
 }
-
-const selectLines = ({lines}: Bom, rows: readonly PoolRow[]): BomLine[] =>
-  lines.filter(({id}) => rows.some(({lineIds}) => lineIds.includes(id)));
 
 let lastAutomatic:
   | {readonly scenario: Scenario; readonly catalog: Catalog; readonly rows: readonly PoolRow[]}

@@ -48,7 +48,7 @@ interface Table extends TierTableState {
   readonly largest: {readonly count: number; readonly cost: number};
 }
 
-/** These tiers keep a row while they are off. The others appear only if the plan has them. */
+/** These tiers keep a row while they are off. The others appear only if the plan or its baseline has them. */
 const usualTiers: readonly BomTierId[] = ["etcd", "observability", "fleet", "thanos", "object-storage"];
 /** The columns after Size: vCPU, IOPS, latency, cost and the cost's bar. */
 const FIGURE_COLUMNS = 5;
@@ -66,10 +66,11 @@ export function createTierTable(): UpdatablePageSection<TierTableState> {
 
   function show(state: TierTableState): void {
     const content = prepareTable(state);
-    const {live, bom, groups, hubs} = content;
+    const {live, bom, before, groups, hubs} = content;
     const tiers = bomTiers.map(({id}) => {
       const group = groups.find(({tier}) => tier === id);
-      return group ? renderTierRow(id, group, content) : usualTiers.includes(id) && renderAbsentRow(id, content);
+      const keepsRow = usualTiers.includes(id) || before.lines.some(({tier}) => tier === id);
+      return group ? renderTierRow(id, group, content) : keepsRow && renderAbsentRow(id, content);
     });
 
     element.dataset.hubs = String(hubs.length);
@@ -257,7 +258,7 @@ function renderAbsentRow(tier: BomTierId, {live, bom, before, hubs, offers, cost
     "tr",
     {class: "quiet", style: formatTierStyle(tier), "data-tier": tier},
     el("th", {scope: "row"}, el("div", "tier", renderTierSwitch(tier, live, bom), getBomTierName(tier))),
-    el("td", {class: "remark", colspan: String(hubs.length + 1)}, reason),
+    el("td", {class: "remark", colspan: String(hubs.length + 1)}, usualTiers.includes(tier) ? reason : "Removed"),
     el("td", {class: "price", colspan: String(FIGURE_COLUMNS - 1)}, price),
     el("td", "share", el("div", "", el("span", ""), renderMoneyDeltaFromBaseline(0, removed, bom.currency)))
   );
