@@ -3,6 +3,7 @@ import {countClustersWithinBudget} from "../../../../src/lib/analyses/designs/as
 import {findForecastMisses} from "../../../../src/lib/analyses/designs/assessment/requirements.js";
 import {searchDesigns} from "../../../../src/lib/analyses/designs/search.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
+import {convertDollarAmountsInText} from "../../../../src/lib/common/text/currency.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {getInputUnit} from "../../../../src/lib/inputs/scenario/input-units.js";
 import {completeScenario} from "../../../../src/lib/inputs/scenario/scenario.js";
@@ -19,6 +20,22 @@ const tco = Math.round(36 * monthly);
 const findMisses = (changes: ScenarioInput) => findForecastMisses(forecastGrowth({...fleet, ...changes}, aws, TODAY));
 const countCovered = (changes: ScenarioInput) =>
   countClustersWithinBudget(completeScenario({...fleet, ...changes}, aws), aws, TODAY) ?? Number.NaN;
+
+describe.each([0.79, 0.92, 150])("at an exchange rate of %d", (rate) => {
+  test.each([
+    ["totalBudget", 36],
+    ["budget", 1]
+  ])("%s is exceeded by the difference of the amounts shown", (key, months) => {
+    const currency = {code: "GBP", rate};
+    const shown = Math.round(months * monthly * rate);
+    for (const excess of [100, 101, 102, 103, 104]) {
+      const budget = getInputUnit("USD", currency).toStored(shown - excess);
+      const [miss] = findMisses({[key]: budget, currency: {GBP: rate}});
+      const amounts = convertDollarAmountsInText(miss?.message ?? "", currency).match(/(?<=£)[\d,]+/g) ?? [];
+      expect(amounts.slice(0, 2).map((text) => Number(text.replaceAll(",", "")))).toEqual([shown - excess, excess]);
+    }
+  });
+});
 
 describe("a total budget", () => {
   test("is met by the TCO as it is shown", () => {

@@ -2,8 +2,14 @@
 
 import {cumsum, greatest, max, sort} from "d3-array";
 import type {LowPlanHigh} from "../../../common/engine/estimates.js";
-import {getDisplayCurrency} from "../../../common/text/currency.js";
-import {formatCount, formatNumber, formatUsd} from "../../../common/text/format.js";
+import {
+  type Currency,
+  formatCurrencyAmount,
+  formatUsdInCurrency,
+  getDisplayCurrency,
+  USD
+} from "../../../common/text/currency.js";
+import {formatCount, formatNumber} from "../../../common/text/format.js";
 import {formatMessage, type MessageKey} from "../../../inputs/catalog/messages.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import type {Scenario} from "../../../inputs/scenario/fields.js";
@@ -66,7 +72,7 @@ export interface RequirementMiss {
 interface Measure {
   /** Returns the lowest value of the requirement that a month meets. */
   readonly measure: (month: CheckedMonth, catalog: Catalog) => number;
-  readonly format: (value: number) => string;
+  readonly format: (value: number, currency: Currency) => string;
   /** Formats how far a month is from the target. */
   readonly formatExcess: (value: number, target: number, plan: Plan) => string;
 }
@@ -75,6 +81,12 @@ interface Measure {
 export const formatMinutes = (minutes: number): string => `${formatNumber(Math.round(minutes))} min`;
 
 const formatMs = (ms: number): string => `${formatNumber(ms)} ms`;
+
+/** Subtracts the amounts as they are shown. A difference that was rounded in USD would not convert to the same figure. */
+function formatOverBudget(usd: number, budgetUsd: number, currency: Currency): string {
+  const excess = Math.round(usd * currency.rate) - Math.round(budgetUsd * currency.rate);
+  return formatCurrencyAmount(Math.max(1, excess), currency);
+}
 
 const measures: Readonly<Record<MonthlyRequirementId & NumericRequirementId, Measure>> = {
   rtoMinutes: {
@@ -96,8 +108,8 @@ const measures: Readonly<Record<MonthlyRequirementId & NumericRequirementId, Mea
   },
   budget: {
     measure: getBudgetedUsd,
-    format: formatUsd,
-    formatExcess: (usd, target) => formatUsd(Math.max(1, usd - target))
+    format: formatUsdInCurrency,
+    formatExcess: (usd, target, {scenario}) => formatOverBudget(usd, target, getDisplayCurrency(scenario))
   }
 };
 
@@ -113,7 +125,7 @@ export function listBomLoads({today, ordered}: BomPlan): CheckedMonth[] {
 
 /** Formats the value of a numeric requirement with its unit, such as "60 min", "25%" or "$6,000". */
 export const formatRequirementValue = (id: NumericRequirementId, value: number): string =>
-  id === "totalBudget" ? formatUsd(value) : measures[id].format(value);
+  measures[id === "totalBudget" ? "budget" : id].format(value, USD);
 
 export const hasRequirements = (scenario: Pick<Scenario, RequirementId>): boolean =>
   requirementIds.some((id) => scenario[id] !== "none");
@@ -171,8 +183,8 @@ export function checkTotalBudget(forecast: GrowthForecast): RequirementMiss[] {
   if (target === "none" || !money) return [];
 
   const needed = Math.round(money.tco);
-  const {rate} = getDisplayCurrency(scenario);
-  const shownUsd = Math.round(money.tco * rate) / rate;
+  const currency = getDisplayCurrency(scenario);
+  const shownUsd = Math.round(money.tco * currency.rate) / currency.rate;
   if (Math.min(needed, shownUsd - HALF_CENT) <= target)
     return [checkPrices("totalBudget", listPeaks(forecast), catalog) ?? []].flat();
 
@@ -181,9 +193,9 @@ export function checkTotalBudget(forecast: GrowthForecast): RequirementMiss[] {
     paid ? paid.purchased + paid.renewed + paid.byMonth + depreciation : 0
   );
   const {month, date} = (months.at(spent.findIndex((usd) => usd > target)) as GrowthForecastMonth).fleet;
-  const size = formatUsd(Math.max(1, needed - target));
+  const size = formatOverBudget(money.tco, target, currency);
   const getSubject = (shownTarget?: string) => formatMessage(catalog, "requirement/totalBudget", {target: shownTarget});
-  const params = {subject: getSubject(formatUsd(target)), size, date: formatForecastDate(date)};
+  const params = {subject: getSubject(formatUsdInCurrency(target, currency)), size, date: formatForecastDate(date)};
   const message = `${formatMessage(catalog, "requirement-miss/total", params)}.`;
   const summary = formatMessage(catalog, "requirement-miss/brief", {subject: getSubject(), size});
   return [{requirement: "totalBudget", month, date, needed, message, summary}];
@@ -291,6 +303,7 @@ function checkNumber(
   const worst = greatest(missed, ({value}) => value);
   if (!first || !worst) return undefined;
 
+  const formattedTarget = format(target, getDisplayCurrency(first.month.plan.scenario));
   const size = formatExcess(first.value, target, first.month.plan);
   const worstSize = formatExcess(worst.value, target, worst.month.plan);
   const params = {
@@ -315,7 +328,7 @@ function checkNumber(
     month: first.month.fleet?.month ?? 0,
     date: first.month.fleet?.date ?? null,
     needed: Math.ceil(worst.value),
-    message: `${describe(!params.date ? "today" : first.month.isPeak ? "peak" : "later", size, format(target))}.`,
+    message: `${describe(!params.date ? "today" : first.month.isPeak ? "peak" : "later", size, formattedTarget)}.`,
     summary: describe("brief", summarySize)
   };
 }
