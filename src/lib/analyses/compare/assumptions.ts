@@ -19,12 +19,14 @@ import {
 import {listRows, normalizeFleet} from "../../inputs/scenario/fleet/normalize.js";
 import {describeGrowthEvent} from "../../inputs/scenario/growth-events.js";
 import {isFieldSpecificToGrowthMode} from "../../inputs/scenario/growth-fields.js";
+import {parseKeptHub} from "../../inputs/scenario/kept-placement.js";
 import {formatFieldForDisplay, getOptionLabel} from "../../inputs/scenario/link.js";
 import {describeLocations} from "../../inputs/scenario/locations.js";
 import {describeOverrides} from "../../inputs/scenario/overrides/describe.js";
 import {listResidencyGroups} from "../../inputs/scenario/residency.js";
 import {pickNonDefaultFields} from "../../inputs/scenario/scenario.js";
 import {canPriceVmManagers, hasVmManager} from "../../inputs/scenario/vm-managers.js";
+import {countEnvironmentClusters} from "../../model/base/environments.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {resolvePlatformId} from "../../model/demand/platform.js";
 import {type GrowthForecastInputs, projectFleetAtMonth, resolveForecastInputs} from "../../model/fleet/projection.js";
@@ -45,6 +47,9 @@ export interface FormattedScenarioSettingGroup {
 
 /** The growth settings that a printout combines into a description of the forecast instead of listing one by one. */
 const growthKeys: readonly FieldKey[] = ["to", "targetDate", "growthPercent", "by", "mode", "start", "horizon"];
+
+/** These are records that Headroom keeps for itself. They change no figure. */
+const recordKeys: readonly FieldKey[] = ["fleetReading", "confirmed"];
 
 const isOnPremises = ({priceBook}: Scenario) => priceBook === "onprem";
 const isInCloud = (scenario: Scenario) => !isOnPremises(scenario);
@@ -97,6 +102,7 @@ export function listScenarioSettingsForPrintout(
 
   const isListed = (key: FieldKey): boolean => {
     if (key === "overrides" || growthKeys.includes(key) || isFieldSpecificToGrowthMode(key)) return false;
+    if (recordKeys.includes(key)) return false;
     if (key in changed || key === "platform") return true;
     const hasValue =
       scenario[key] !== "auto" && scenario[key] !== "none" && formatFieldForDisplay(key, scenario) !== "";
@@ -125,6 +131,8 @@ export function listScenarioSettingsForPrintout(
 export function formatSettingValue(key: FieldKey, scenario: Scenario): string {
   if (key === "platform") return getOptionLabel(scenarioFields.platform, resolvePlatformId(scenario));
   if (key === "regions") return formatRegions(scenario);
+  if (key === "environments") return formatEnvironments(scenario) || "None";
+  if (key === "keptPlacement") return formatKeptPlacement(scenario) || "None";
   if (key === "regionLocations") return describeLocations(scenario.regionLocations) || "None";
   if (key === "hubs" && !scenario.hubs.length) return "Auto";
   if (key === "residency")
@@ -148,6 +156,33 @@ function formatRegions(scenario: Scenario): string {
     return details.length ? `${name} (${details.join(", ")})` : name;
   });
   return names.join(", ");
+}
+
+/** Gives each environment's size in the plan. The shares are left out if cluster profiles decide the sizes instead. */
+function formatEnvironments(scenario: Scenario): string {
+  const followsShares = scenario.environments.every(({classes}) => !classes);
+  const entries = scenario.environments.map(({name, share, regions, classes, sharesWith}) => {
+    const details = [
+      followsShares && share && formatPercent(share),
+      formatCount(countEnvironmentClusters(name, scenario), "clusters") + (regions ? ` in ${formatList(regions)}` : ""),
+      classes && `from ${formatList(classes)}`,
+      sharesWith && `shares management clusters with ${sharesWith}`
+    ];
+    return `${name} (${details.filter(Boolean).join(", ")})`;
+  });
+  return entries.join(", ");
+}
+
+function formatKeptPlacement({keptPlacement}: Scenario): string {
+  const entries = keptPlacement.map(parseKeptHub).map(({hub, count, regions, environment}) => {
+    const details = [
+      environment,
+      formatCount(count, "management clusters"),
+      regions.length && `manages ${formatList(regions)}`
+    ];
+    return `${hub} (${details.filter(Boolean).join(", ")})`;
+  });
+  return entries.join(", ");
 }
 
 function growthAssumptions(growth: GrowthForecastInputs): FormattedScenarioSetting[] {

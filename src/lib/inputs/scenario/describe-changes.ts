@@ -104,6 +104,9 @@ function describeStructured(key: FieldKey, scenario: Scenario): string {
   if (scenarioFields[key].type === "names") return (scenario[key] as readonly string[]).join(", ");
   if (key === "regions" && hasRegionalProfiles(scenario) && scenario.classes.every(({region}) => region))
     return scenario.regions.map(({name}) => name).join(", ");
+  if (key === "fleetReading") return scenario.fleetReading && "saved";
+  if (key === "environments" && scenario.environments.some(({classes}) => classes))
+    return scenario.environments.map(({name}) => name).join(", ");
   if (key === "regions" || key === "environments") return describeShares(scenario[key]);
   if (key === "currency") {
     const currency = getDisplayCurrency(scenario);
