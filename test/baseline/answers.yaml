@@ -236,9 +236,9 @@
     - Requirements and risks,Blast radius,,100% of the fleet,50% of the fleet
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, management continues with a shortfall of 8 vCPU at full load.
-    - No outage, but a shortfall of 8 vCPU at full load
-    - 72 clusters unmanaged, RTO 1.5 h; restore from backup
-    - 72 clusters down; restore from backup
+    - If one zone in region-1 fails, no workload clusters go down. etcd keeps quorum, so management is not interrupted.
+    - "If management cluster mc1 in region-1 fails, 72 workload clusters keep running, unmanaged (RTO: 1.5 h). No management cluster is available for failover. Build a new one and restore it from a backup."
+    - If all of region-1 fails, 72 workload clusters go down. No management cluster is available for failover. Build a new one and restore it from a backup.
   layouts:
     - 1 management cluster manages 60 workload clusters
   rollout: "Creating 72 clusters takes 2.4 h. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: the Cluster API v1.12 client rate limit (1.5 h) and control plane CPU (21 min). To fit the 8-hour upgrade window, upgrade 36 clusters at a time, with 72 surge machines."
@@ -312,19 +312,19 @@
     - This plan costs $3,347/month on AWS. Licenses are not included. Instances run in us-east-1 and eu-west-1 (on demand).
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
-    - Control plane mc1,us-east-1,compute,3 × m6a.xlarge,2190,h,0.1728,378.43,0.00,,us-east-1,2026-07-20,high,karpenter-aws
-    - Control plane mc1,us-east-1,block storage,"gp3, capacity",300,GiB-month,0.08,24.00,0.00,,us-east-1,2026-05-13,medium,netflix-capacity
+    - Control plane mc1,us-east-1,compute,3 × m6a.xlarge,2190,h,0.1728,378.43,0.00,,us-east-1,2026-08-22,high,List price from skypilot-catalog
+    - Control plane mc1,us-east-1,block storage,"gp3, capacity",300,GiB-month,0.08,24.00,0.00,,us-east-1,2026-05-13,medium,List price from netflix-capacity
     - Control plane mc1,us-east-1,load balancers and gateways,"network, load-balancer",730,h,0.0225,16.43,0.00,,us-east-1,2024-07-01,medium,infracost
     - Control plane mc1,us-east-1,load balancers and gateways,"network, nat-gateway",2190,h,0.045,98.55,0.00,,us-east-1,2024-07-01,medium,infracost
     - Control plane mc1,us-east-1,load balancers and gateways,"network, public-address",2190,h,0.005,10.95,0.00,,us-east-1,undated,medium,infracost
-    - Platform workers mc1,us-east-1,compute,4 × m6a.2xlarge,2920,h,0.3456,1009.15,0.00,,us-east-1,2026-07-20,high,karpenter-aws
-    - Platform workers mc1,us-east-1,block storage,"gp3, capacity",400,GiB-month,0.08,32.00,0.00,,us-east-1,2026-05-13,medium,netflix-capacity
-    - Control plane mc2,eu-west-1,compute,3 × m6a.xlarge,2190,h,0.1926,421.79,0.00,,eu-west-1,2024-08-09,medium,coroot-pricing
+    - Platform workers mc1,us-east-1,compute,4 × m6a.2xlarge,2920,h,0.3456,1009.15,0.00,,us-east-1,2026-08-22,high,List price from skypilot-catalog
+    - Platform workers mc1,us-east-1,block storage,"gp3, capacity",400,GiB-month,0.08,32.00,0.00,,us-east-1,2026-05-13,medium,List price from netflix-capacity
+    - Control plane mc2,eu-west-1,compute,3 × m6a.xlarge,2190,h,0.1926,421.79,0.00,,eu-west-1,2026-08-22,medium,List price from skypilot-catalog
     - Control plane mc2,eu-west-1,block storage,"gp3, capacity",300,GiB-month,0.089167,26.75,0.00,,eu-west-1,2026-05-13,low,headroom
     - Control plane mc2,eu-west-1,load balancers and gateways,"network, load-balancer",730,h,0.0225,16.43,0.00,,eu-west-1,2024-07-01,medium,infracost
     - Control plane mc2,eu-west-1,load balancers and gateways,"network, nat-gateway",2190,h,0.048,105.12,0.00,,eu-west-1,2026,medium,price-secondary
     - Control plane mc2,eu-west-1,load balancers and gateways,"network, public-address",2190,h,0.005,10.95,0.00,,eu-west-1,undated,medium,infracost
-    - Platform workers mc2,eu-west-1,compute,4 × m6a.2xlarge,2920,h,0.3852,1124.78,0.00,,eu-west-1,2024-08-09,medium,coroot-pricing
+    - Platform workers mc2,eu-west-1,compute,4 × m6a.2xlarge,2920,h,0.3852,1124.78,0.00,,eu-west-1,2026-08-22,medium,List price from skypilot-catalog
     - Platform workers mc2,eu-west-1,block storage,"gp3, capacity",400,GiB-month,0.089167,35.67,0.00,,eu-west-1,2026-05-13,low,headroom
     - 'data transfer,us-east-1,data transfer,"transfer, zone: etcd replication (us-east-1)",1440.24015,GiB,0.01,14.40,0.00,,us-east-1,2024-09-25,medium,infracost'
     - 'data transfer,us-east-1,data transfer,"transfer, zone: cross-zone scrapes (us-east-1)",349.627866,GiB,0.01,3.50,0.00,,us-east-1,2024-09-25,medium,infracost'
@@ -362,7 +362,6 @@
       - Argo CD needs about 44 min to sync all applications. It is limited by CPU, so spare cores on the workers shorten this.
       - Upgrade CAPA v2.13 to a newer release before you install Cluster API v1.16 (expected in April 2027). Cluster API v1.16 drops the v1beta1 contract, which CAPA v2.13 implements.
       - The Cluster API provider for AWS has not been benchmarked. The plan counts the provider's custom resources, but their sizes and the controller's polling rate have not been measured. Controller CPU and memory are extrapolated from benchmarks of another provider (Metal3).
-      - Regional prices have different dates (2024-08-09; 2026-07-20). This may explain part of the cost difference between regions.
       - "All excluded costs: workload clusters; backups; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage API charges for Thanos queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; storage for container images and repositories."
     assumptions:
       - name: Fleet
@@ -533,7 +532,7 @@
             value: 0%
             isDefault: true
     prices:
-      - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices. Price dates: July 2024 to July 2026 (some sources give no date)."
+      - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices. Price dates: July 2024 to August 2026 (some sources give no date)."
     alternative: Regional costs $44,291 more than Centralized. It manages every region locally and sends nothing over the WAN. Failover adds $81,506.
   sheet:
     - Section,Item,Unit,Centralized,Regional,Regional with failover
@@ -568,10 +567,10 @@
     - Requirements and risks,If a management cluster fails,,100% unmanaged. Restored from a backup in 2.5 h,"50% unmanaged. The others take over in 68 min, once hardware is added",Fails over. The others take over in 68 min
   failure:
     - If a management cluster or a region fails, recovery requires more hardware. If a zone fails, management continues with a shortfall of 8 vCPU at full load.
-    - No outage, but a shortfall of 8 vCPU at full load
-    - 384 clusters unmanaged, RTO 68 min; manual failover requires more hardware
-    - 384 clusters down; other clusters stay managed
-    - 383 clusters down; other clusters stay managed
+    - If one zone in us-east-1 fails, no workload clusters go down. etcd keeps quorum, so management is not interrupted.
+    - "If management cluster mc1 in us-east-1 fails, 384 workload clusters keep running, unmanaged (RTO: 68 min). eu-west-1 takes over us-east-1, at up to 89 ms. Failover requires a backup and more hardware in eu-west-1: 6 × m6a.2xlarge to replace 3 × m6a.xlarge (+$1,292/month amortized)."
+    - "If all of us-east-1 fails, 384 workload clusters go down, and the other 383 remain managed. To manage the rebuilt clusters, the rest of the management plane needs more hardware in eu-west-1: 6 × m6a.2xlarge to replace 3 × m6a.xlarge (+$1,292/month amortized)."
+    - "If all of eu-west-1 fails, 383 workload clusters go down, and the other 384 remain managed. To manage the rebuilt clusters, the rest of the management plane needs more hardware in us-east-1: 6 × m6a.2xlarge to replace 3 × m6a.xlarge (+$1,159/month amortized)."
   layouts:
     - Each region manages its own workload clusters
   rollout: "Creating 767 clusters takes 7.5 h. This estimate is based on the largest management cluster, which manages 384 of them. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: control plane CPU (1.7 h) and the Cluster API v1.13 client rate limit (1.6 h). A fleet upgrade takes between 6.4 h and 8.5 h, so it may overrun the 8-hour window. Time estimates assume that AWS provisions 10 machines at a time and takes 35 s per machine (range: 30 s to 40 s). You can change both values in Settings."
@@ -635,21 +634,21 @@
     - This plan costs $50,332/month on Azure. Licenses are not included. Instances run in eastus2 (on demand).
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
-    - Control plane mc1,region-1,compute,3 × Standard_D8s_v5,2190,h,0.384,840.96,0.00,,eastus2,2026-06-18,high,karpenter-azure
+    - Control plane mc1,region-1,compute,3 × Standard_D8s_v5,2190,h,0.384,840.96,0.00,,eastus2,2026-06-18,high,List price from karpenter-azure
     - Control plane mc1,region-1,block storage,"premium-ssd-v2, capacity",300,GiB-month,0.08,24.00,0.00,,eastus2,undated,low,headroom
-    - Control plane mc1,region-1,block storage,"standard-ssd-e10, disk",3,disk-month,9.6,28.80,0.00,,eastus2,2026,high,azure-finops
+    - Control plane mc1,region-1,block storage,"standard-ssd-e10, disk",3,disk-month,9.6,28.80,0.00,,eastus2,2026,high,List price from azure-finops
     - Control plane mc1,region-1,load balancers and gateways,"network, load-balancer",730,h,0.025,18.25,0.00,,eastus2,undated,low,price-secondary
     - Control plane mc1,region-1,load balancers and gateways,"network, nat-gateway",730,h,0.045,32.85,0.00,,eastus2,undated,low,price-secondary
     - Control plane mc1,region-1,load balancers and gateways,"network, public-address",730,h,0.005,3.65,0.00,,eastus2,undated,low,price-secondary
-    - Platform workers mc1,region-1,compute,5 × Standard_D4s_v5,3650,h,0.192,700.80,0.00,,eastus2,2026-06-18,high,karpenter-azure
+    - Platform workers mc1,region-1,compute,5 × Standard_D4s_v5,3650,h,0.192,700.80,0.00,,eastus2,2026-06-18,high,List price from karpenter-azure
     - Platform workers mc1,region-1,block storage,"premium-ssd-v2, capacity",500,GiB-month,0.08,40.00,0.00,,eastus2,undated,low,headroom
-    - Platform workers mc1,region-1,block storage,"standard-ssd-e10, disk",5,disk-month,9.6,48.00,0.00,,eastus2,2026,high,azure-finops
-    - Hosted control planes mc1,region-1,compute,78 × Standard_D16s_v5,56940,h,0.768,43729.92,0.00,,eastus2,2026-06-18,high,karpenter-azure
+    - Platform workers mc1,region-1,block storage,"standard-ssd-e10, disk",5,disk-month,9.6,48.00,0.00,,eastus2,2026,high,List price from azure-finops
+    - Hosted control planes mc1,region-1,compute,78 × Standard_D16s_v5,56940,h,0.768,43729.92,0.00,,eastus2,2026-06-18,high,List price from karpenter-azure
     - Hosted control planes mc1,region-1,block storage,"premium-ssd-v2, capacity",14040,GiB-month,0.08,1123.20,0.00,,eastus2,undated,low,headroom
-    - Hosted control planes mc1,region-1,block storage,"standard-ssd-e10, disk",78,disk-month,9.6,748.80,0.00,,eastus2,2026,high,azure-finops
+    - Hosted control planes mc1,region-1,block storage,"standard-ssd-e10, disk",78,disk-month,9.6,748.80,0.00,,eastus2,2026,high,List price from azure-finops
     - Hosted control planes mc1,region-1,load balancers and gateways,"network, load-balancer",119720,h,0.025,2993.00,0.00,,eastus2,undated,low,price-secondary
-    - 'data transfer,region-1,data transfer,"transfer, zone: etcd replication (region-1)",373.830708,GiB,0,0.00,0.00,,eastus2,2023-08,medium,azure-bandwidth'
-    - 'data transfer,region-1,data transfer,"transfer, zone: cross-zone scrapes (region-1)",81.258804,GiB,0,0.00,0.00,,eastus2,2023-08,medium,azure-bandwidth'
+    - 'data transfer,region-1,data transfer,"transfer, zone: etcd replication (region-1)",373.830708,GiB,0,0.00,0.00,,eastus2,2023-08,medium,List price from azure-bandwidth'
+    - 'data transfer,region-1,data transfer,"transfer, zone: cross-zone scrapes (region-1)",81.258804,GiB,0,0.00,0.00,,eastus2,2023-08,medium,List price from azure-bandwidth'
     - Total,,,,,,,50332.23,0.00,,,,,
   memo:
     title: Decision memo
@@ -886,9 +885,9 @@
     - Requirements and risks,Blast radius,,100% of the fleet
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, management continues with a shortfall of 404 vCPU at full load.
-    - No outage, but a shortfall of 404 vCPU at full load
-    - 164 clusters down, RTO 1.6 h; restore from backup
-    - 164 clusters down; restore from backup
+    - If one zone in region-1 fails, no workload clusters go down. etcd keeps quorum, so management is not interrupted.
+    - If management cluster mc1 in region-1 fails, 164 workload clusters go down. Hosted control planes go down with their management cluster. The worker machines keep running, and each cluster recovers when its etcd is restored. No management cluster is available for failover. Build a new one and restore it from a backup.
+    - If all of region-1 fails, 164 workload clusters go down. No management cluster is available for failover. Build a new one and restore it from a backup.
   layouts:
     - 1 management cluster manages 150 workload clusters
   rollout: "Creating 164 clusters takes 3.3 h. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: estimated controller throughput (16 min) and control plane CPU (13 min). A fleet upgrade takes between 3.3 h and 8.2 h, so it may overrun the 8-hour window. Time estimates assume that Azure provisions 10 machines at a time and takes 2 min per machine (range: 2 min to 5 min). You can change both values in Settings."

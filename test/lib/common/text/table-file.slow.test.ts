@@ -169,9 +169,7 @@ describe("Excel file import", () => {
 
   test("rejects a damaged or oversized workbook", async () => {
     const bytes = await workbook({Fleet: fleet});
-    expect(await readError(bytes.slice(0, -100))).toBe(
-      "is a damaged or incomplete Excel file. Save it again in Excel"
-    );
+    expect(await readError(bytes.slice(0, -100))).toBe("is a damaged or incomplete Excel file. Save it again in Excel");
     const far = editPart(bytes, "xl/worksheets/sheet1.xml", (xml) =>
       xml.replace("</sheetData>", '<row r="1048576"><c r="XFD1048576"><v>1</v></c></row></sheetData>')
     );
