@@ -25,12 +25,12 @@ describe("NKP's own load", () => {
 
 describe("the limit on NKP's objects per type", () => {
   test("compares 19 HelmReleaseStatuses per cluster with the tested count, beside the Machines", () => {
-    expect(findLimit("nkp-objects", fleet)).toMatchObject({demand: 19_000, usable: 32_000, status: "ok"});
+    expect(findLimit("nkp-objects", fleet)).toMatchObject({demand: 19_000, usable: 64_000, status: "ok"});
     expect(findLimit("objects-per-type", fleet)).toMatchObject({of: "Machine", demand: 10_000});
   });
 
-  test("adds a management cluster for a fleet with twice the objects", () => {
-    expect(plan({...fleet, tenants: {nkp: 2 * 76}}, catalog).management.clusters).toBe(2);
+  test("adds a management cluster for a fleet with four times the objects", () => {
+    expect(plan({...fleet, tenants: {nkp: 4 * 76}}, catalog).management.clusters).toBe(2);
   });
 
   test("is the largest run that met the Kubernetes objectives of 30 s per list and 1 s per write", () => {
