@@ -90,10 +90,11 @@ describe("up.sh for NKP", () => {
   });
 
   test("is followed by a README command that creates the fleet controller on the BOM", () => {
-    const input = {clusters: 15, fleetController: true};
+    const input = {clusters: 15, minManagementClusters: 2, fleetController: true};
     const fleet = install(input);
     const readme = readFileSync(join(fleet.folder, "README.md"), "utf8");
-    const [command = "false"] = /^\.\/cluster\.sh fleet-controller[^`]+/m.exec(readme) ?? [];
+    const [command = "echo No command in the README >&2; false"] =
+      /^\.\/cluster\.sh fleet-controller[^`]+/m.exec(readme) ?? [];
     const addresses = {CONTROL_PLANE_ENDPOINT_HOST: "10.0.0.10", LOAD_BALANCER_RANGE: "10.0.0.20-10.0.0.29"};
     const {status, stderr} = fleet.run(command, addresses);
     expect(status, stderr).toBe(0);
