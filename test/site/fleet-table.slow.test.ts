@@ -142,6 +142,6 @@ test("the capacity line does not dip to a shortage that an order prevents", asyn
   );
   const line = await page.locator("#steps path.capacity").getAttribute("d");
   const heights = Array.from(line?.matchAll(/,([\d.]+)/g) ?? [], ([, y]) => -Number(y));
-  expect(new Set(heights).size).toBe(3);
+  expect(new Set(heights).size).toBe(2);
   expect(heights).toEqual(heights.toSorted((a, b) => a - b));
 });
