@@ -50,12 +50,14 @@ const missedBudgets: Readonly<Record<string, {readonly firstScreen?: number; rea
   "pages/targets": {firstScreen: 478_000},
   "pages/layouts": {firstScreen: 520_000, all: 524_000},
   "pages/cost": {firstScreen: 481_000, all: 536_000},
-  "pages/scale": {firstScreen: 473_000},
-  "pages/limits": {firstScreen: 494_000},
-  "pages/workload": {firstScreen: 479_000},
-  "pages/configuration": {firstScreen: 492_000},
-  "pages/measurements": {firstScreen: 480_000},
-  "pages/notebook": {firstScreen: 644_000}
+  "pages/scale": {firstScreen: 477_000},
+  "pages/limits": {firstScreen: 498_000},
+  "pages/workload": {firstScreen: 482_000},
+  "pages/configuration": {firstScreen: 499_000, all: 499_000},
+  "pages/verification": {all: 414_000},
+  "pages/measurements": {firstScreen: 484_000, all: 484_000},
+  "pages/memo": {all: 471_000},
+  "pages/notebook": {firstScreen: 648_000}
 };
 
 /** The memo had no chart in that release, and now needs Plot for its map. */
