@@ -5,7 +5,7 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import {pickNonDefaultFields} from "../../inputs/scenario/scenario.js";
 import {type CpuAndMemory, type CpuOrMemoryKey, mapCpuAndMemory} from "../../model/base/resources.js";
 import {listPoolLoads} from "../../model/fleet/pool-loads.js";
-import type {BomPlan} from "../../model/plan/bom-plan.js";
+import {type BomPlan, planBom} from "../../model/plan/bom-plan.js";
 import {buildTraceablePlan, type Plan} from "../../model/plan/plan.js";
 import {editPools, lockHardware, type PoolEdit} from "../hardware/edits.js";
 import {getPoolKey, listPoolRows, type PoolRow} from "../hardware/pool-rows.js";
@@ -19,6 +19,7 @@ import {summarizeSamples} from "./summary.js";
 export interface PoolSimulation {
   /** The P90 of the vCPU and memory (GiB) used on each node with one node down, by `getPoolKey()`. */
   readonly p90: Readonly<Record<string, CpuAndMemory<number>>>;
+  readonly settings: SimulationSettings;
   readonly draws: ParameterValuesPerSimulation;
   /** Returns a pool's load per node in every simulation. */
   readonly getLoads: (row: PoolRow, resource: CpuOrMemoryKey) => Float64Array;
@@ -47,14 +48,32 @@ export function simulatePoolLoads(
     getPoolKey(row),
     mapCpuAndMemory((resource) => summarizeSamples(getLoads(row, resource))?.p90 ?? row.usage[resource].used)
   ]);
-  return {p90: Object.fromEntries(p90), draws, getLoads};
+  return {p90: Object.fromEntries(p90), settings, draws, getLoads};
 }
 
 /**
- * Lists the edits that enlarge each pool whose P90 exceeds its nodes. A pool gets the
- * hardware that the plan would give it in the simulation at its P90, including headroom.
+ * Lists the edits that enlarge each pool whose P90 exceeds its nodes. More nodes do not divide every load, so another
+ * simulation can be at the P90 of an enlarged pool. The enlarged pools are therefore checked once more.
  */
 export function sizeForP90(bomPlan: BomPlan, catalog: Catalog, simulation: PoolSimulation): PoolEdit[] {
+  const edits = enlargeOverloadedPools(bomPlan, catalog, simulation);
+  if (!edits.length) return edits;
+
+  const pools = editPools(bomPlan.ordered, catalog, edits);
+  const sized = planBom({...pickNonDefaultFields(bomPlan.inputs, catalog), pools}, catalog);
+  const corrections = enlargeOverloadedPools(
+    sized,
+    catalog,
+    simulatePoolLoads(sized.ordered, catalog, simulation.settings)
+  );
+  return edits.map(([row, hardware]) => [
+    row,
+    corrections.find(([other]) => getPoolKey(other) === getPoolKey(row))?.[1] ?? hardware
+  ]);
+}
+
+/** Gives each overloaded pool the hardware that the plan would give it in the simulation at its P90, with headroom. */
+function enlargeOverloadedPools(bomPlan: BomPlan, catalog: Catalog, simulation: PoolSimulation): PoolEdit[] {
   return listPoolRows(bomPlan.ordered, catalog).flatMap((row): PoolEdit[] => {
     let enlarged = row;
     for (const resource of resources) {

@@ -4,6 +4,7 @@ import {quantile, range} from "d3-array";
 import {describe, expect, test} from "vitest";
 import {editPools, lockHardware} from "../../../../src/lib/analyses/hardware/edits.js";
 import {getPoolKey, listPoolRows} from "../../../../src/lib/analyses/hardware/pool-rows.js";
+import {computePoolP90} from "../../../../src/lib/analyses/queries/ranges.js";
 import {
   simulateManagementClusterRanges,
   simulateWorkloadClusterRanges
@@ -12,6 +13,7 @@ import {simulatePoolLoads, sizeForP90} from "../../../../src/lib/analyses/risk/p
 import {sizeWorkloadCluster} from "../../../../src/lib/analyses/workload/workload.js";
 import type {Catalog} from "../../../../src/lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {parseScenarioQuery} from "../../../../src/lib/inputs/scenario/link.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
 import {reference} from "../../../support/library.js";
@@ -125,6 +127,14 @@ describe("sizing for the P90", () => {
         if (!overloaded.includes(key)) expect(describePool(sized, key), key).toEqual(describePool(planned, key));
     }
   );
+
+  test("also covers a compactor, whose memory a second node does not halve", () => {
+    const {input} = parseScenarioQuery("?clusters=600&machines=12000&centraliseMetrics=true&basis=demand&v=12", onprem);
+    const {offer} = computePoolP90(input, onprem, "2027-01-08");
+
+    expect(offer).toBeDefined();
+    expect(listOverloadedAtP90(plan({...input, ...offer?.changes} as ScenarioInput, onprem), onprem)).toEqual([]);
+  });
 
   test("changes nothing if every P90 fits", () => {
     const planned = plan({clusters: 45}, onprem);
