@@ -214,7 +214,7 @@ describe("recurring cluster snapshots", () => {
     expect([scheduled.status, requested.status], scheduled.said + requested.said).toEqual([0, 3]);
     expect(git(workspacePath("origin"), "log", "--all", "--name-only", "--format=")).toBe("capacity/2026-12-01.txt\n");
     expect(comments[1]?.body).toMatch(
-      /Check failed.*Changes since December 1, 2026.*cluster count is now \d+ \(up 5\).*USED TODAY.*the plan has 40/s
+      /Check failed.*Changes since December 1, 2026.*cluster count is now \d+ \(up 5\).*USED TODAY.*the plan has 48/s
     );
     const summary = readFileSync(workspacePath("summary.md"), "utf8");
     expect(summary.match(/^### Headroom$/gm)).toHaveLength(2);

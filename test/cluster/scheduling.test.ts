@@ -75,7 +75,7 @@ function findPlannedPool(workload: string, nodes: readonly SimulatedNode[]): str
     "thanos-query": /^thanos-query/,
     "thanos-store": /^thanos-store/,
     "thanos-compactor": /^thanos-compact/,
-    observability: /^(prometheus|kube-state-metrics|thanos-(ingester|router|site-query|ruler))/,
+    observability: /^(prometheus|kube-state-metrics|thanos-(ingester|router|site-query|mixin-query|ruler))/,
     controllers: /^(?!capa-).*-controller-manager$/ // CAPA keeps its own node affinity
   };
   const [pool] = Object.entries(patterns).find(([, pattern]) => pattern.test(workload)) ?? [];
