@@ -181,14 +181,14 @@ describe("kube-scheduler", () => {
   test("leaves a pod pending if the plan says that it fits on no node", async () => {
     const {plan, placements} = await deploy({
       provider: "vsphere",
-      clusters: 600,
+      clusters: 1_000,
       managementClusters: 1,
       pools: ["platform=24:4x8"],
       observabilityNodes: "shared",
       controllerNodes: "shared"
     });
     expect(plan.evaluation.violations.pools.find(({oversizedPod}) => oversizedPod)).toMatchObject({role: "platform"});
-    expect(listPending(placements)).toContainEqual(expect.stringMatching(/^prometheus-.*Insufficient memory/));
+    expect(listPending(placements)).toContainEqual(expect.stringMatching(/^capi-controller-manager-.*Insufficient memory/));
   });
 
   test("agrees with the plan about how many workers are too few", async () => {

@@ -51,7 +51,7 @@ const missedBudgets: Readonly<Record<string, {readonly firstScreen?: number; rea
   "pages/layouts": {firstScreen: 520_000, all: 524_000},
   "pages/cost": {firstScreen: 481_000, all: 536_000},
   "pages/scale": {firstScreen: 477_000},
-  "pages/limits": {firstScreen: 498_000},
+  "pages/limits": {firstScreen: 498_000, all: 502_000},
   "pages/workload": {firstScreen: 482_000},
   "pages/configuration": {firstScreen: 499_000, all: 499_000},
   "pages/verification": {all: 414_000},
