@@ -19,8 +19,6 @@ let site: string;
 
 beforeAll(() => {
   clone = cloneWithOwnPages();
-  // No test here opens this page, whose unbundled imports make the build several times slower.
-  rmSync(join(clone, "src/pages/release-0.6.0.md"));
   buildClone(clone);
 }, 900_000);
 
