@@ -188,7 +188,9 @@ describe("kube-scheduler", () => {
       controllerNodes: "shared"
     });
     expect(plan.evaluation.violations.pools.find(({oversizedPod}) => oversizedPod)).toMatchObject({role: "platform"});
-    expect(listPending(placements)).toContainEqual(expect.stringMatching(/^capi-controller-manager-.*Insufficient memory/));
+    expect(listPending(placements)).toContainEqual(
+      expect.stringMatching(/^capi-controller-manager-.*Insufficient memory/)
+    );
   });
 
   test("agrees with the plan about how many workers are too few", async () => {
