@@ -318,7 +318,7 @@ function checkNumber(
     return formatMessage(catalog, `requirement-miss/${variant}`, {...params, size: shownSize, subject});
   };
 
-  // The summary stands beside the BOM's RTO, which is for the first order's fleet instead of today's.
+  // Tables show the summary next to the BOM's RTO, which is for the first order's fleet instead of today's.
   const {ordered} = first.month;
   const bomMinutes = id === "rtoMinutes" && ordered ? measure({plan: ordered}, catalog) : 0;
   const summarySize = ordered && bomMinutes > target ? formatExcess(bomMinutes, target, ordered) : size;
