@@ -2,7 +2,7 @@ import {max, pairs, rollup, sum} from "d3-array";
 import {describe, expect, test} from "vitest";
 import {generateScenarios} from "../../scripts/diff/scenarios.js";
 import {forecastAnnualCosts, tcoComponentIds} from "../../src/lib/analyses/growth/annual-cost.js";
-import {approvePlan} from "../../src/lib/analyses/growth/approve.js";
+import {approvePlan, findLastApprovedMonth} from "../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth, type GrowthForecast} from "../../src/lib/analyses/growth/forecast.js";
 import type {GrowthForecastMonth} from "../../src/lib/analyses/growth/forecast-month.js";
 import {getOrder} from "../../src/lib/analyses/growth/orders/schedule.js";
@@ -155,7 +155,11 @@ describe("a forecast", () => {
           .join("; "),
         "ordered twice"
       ).toBe("");
-      expect(reopened.periods.map(({start}) => start)).toEqual(forecast.periods.map(({start}) => start));
+      // An approval includes a later order that is due already, so its period begins at once.
+      const last = findLastApprovedMonth(forecast);
+      const starts = forecast.periods.flatMap(({start}) => (start > 0 && start <= last ? [] : start));
+      expect(reopened.periods.map(({start}) => start)).toEqual(starts);
+      if (last) expect(reopened.money?.tco).toBeCloseTo(forecast.money?.tco ?? Number.NaN, 0);
 
       const {clusters, machines} = scaleScenarioToClusterCount(
         forecast.growth.scenario,
