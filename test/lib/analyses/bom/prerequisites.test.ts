@@ -52,6 +52,7 @@ test("the only prerequisite of a plan with a managed control plane is a backup l
 test("the fleet controller's cluster needs a virtual IP, anti-affinity rules and a backup location too", () => {
   const planned = plan({clusters: 60, provider: "vsphere", managementClusters: 2, fleetController: true}, onprem);
   expect(listPrerequisites(planned).map(countPrerequisite)).toEqual([3, 3, 3]);
+  expect(listPrerequisites(planned)[0]?.details).toContain("one for the fleet controller");
 });
 
 test.each([
