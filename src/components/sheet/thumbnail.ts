@@ -85,8 +85,8 @@ export function drawThumbnail(
   return `<path d="${coast}" fill="${palette.land}"/>${arcs.join("")}${dots.join("")}${drawLabels(named, size, palette)}`;
 }
 
-const drawText = (text: string, x: number, y: number, style: string): string =>
-  `<text x="${x.toFixed(1)}" y="${y.toFixed(1)}" font-size="${FONT_PX}" text-anchor="middle" ${style}>${escapeHtml(text)}</text>`;
+const drawText = (text: string, x: number, y: number, style: string, anchor = "middle"): string =>
+  `<text x="${x.toFixed(1)}" y="${y.toFixed(1)}" font-size="${FONT_PX}" text-anchor="${anchor}" ${style}>${escapeHtml(text)}</text>`;
 
 /** Names each region below or above its circle, and leaves out a name that fits in neither place. */
 function drawLabels(named: readonly Circle[], size: Size, palette: Palette): string {
@@ -108,12 +108,11 @@ function drawLabels(named: readonly Circle[], size: Size, palette: Palette): str
         );
       if (y === undefined || width > size.width) return "";
       taken.push({x, y, width: width + 4, height: FONT_PX});
-      return drawText(
-        name,
-        x,
-        y + 4,
-        `fill="${palette.text}" stroke="${palette.background}" stroke-width="2.5" paint-order="stroke"`
-      );
+
+      // The width is an estimate, so a wider name must grow away from the nearer edge.
+      const [edge, anchor] = x < size.width / 2 ? [x - width / 2, "start"] : [x + width / 2, "end"];
+      const style = `fill="${palette.text}" stroke="${palette.background}" stroke-width="2.5" paint-order="stroke"`;
+      return drawText(name, edge, y + 4, style, anchor);
     })
     .join("");
 }
