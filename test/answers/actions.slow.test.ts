@@ -54,6 +54,14 @@ test.each(["capacity", "orderDates"])("%s holds if the bucket's hard drives run 
   expect(await checks[name]?.(openPlan(input, today))).toBe(1);
 });
 
+test("failoverVerdict holds if a lost region takes some of the guide's observability hubs", async () => {
+  const regions = ["east", "west"].map((name) => ({name, share: 0.5}));
+  const fleet = {clusters: 2_234, machines: 44_680, provider: "metal3", basis: "larger", survive: "region"} as const;
+  const plan = openPlan({...fleet, regions}, "2027-08-30");
+  expect(plan.bom().ordered.bill.filter(({role}) => role === "regional-observability").length).toBeGreaterThan(2);
+  expect(await checks.failoverVerdict?.(plan)).toBe(2);
+});
+
 describe("the other load's margin beside an order for more than today's fleet", () => {
   const sixHosts = {hosts: 6, cores: 32, memoryGiB: 512};
   const hybrid: ScenarioInput = {
