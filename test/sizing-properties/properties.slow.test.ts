@@ -73,6 +73,8 @@ const regressions: readonly Fleet[] = [
     centraliseMetrics: true,
     regions: twoRegions
   },
+  // On the way to its 12 × 96 Ceph nodes, the fleet alone would get 16 × 64.
+  {clusters: 794, machinesPerCluster: 61, provider: "metal3", centraliseMetrics: true, regions: twoRegions},
   {clusters: 675, machinesPerCluster: 72, provider: "azure", headroomPercent: 30, regions: twoRegions},
   {clusters: 640, machinesPerCluster: 50, provider: "gcp"},
   {clusters: 267, machinesPerCluster: 60, provider: "aws", platform: "flux"},

@@ -8,6 +8,7 @@ import type {BomComponentRole} from "../../inputs/catalog/vocabulary.js";
 import type {FieldKey} from "../../inputs/scenario/fields.js";
 import type {NodeShape} from "../../inputs/scenario/vm-sizes.js";
 import {getBomComponentRoleDefinition} from "../../inputs/tiers/registry.js";
+import type {CpuAndMemory} from "./resources.js";
 
 /** The hardware of a BOM line, regardless of its region or cluster. Sizes are per node or per instance. */
 export interface BomLineHardware {
@@ -56,6 +57,8 @@ export interface HardwareChoice {
 
 /** The hard drives of a Ceph cluster that has each node on its own server. */
 export interface CephLayout {
+  /** What each node needs for its drives. A node size that was rounded up can have more vCPU than the next one. */
+  readonly needs: CpuAndMemory<ModelValue>;
   /** The sets of hard drives in all nodes. */
   readonly sets: LowPlanHigh<ModelValue>;
   /** The hard drives in each set. */
