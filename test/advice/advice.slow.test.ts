@@ -14,7 +14,7 @@ import {designs} from "../../src/library.js";
 import {getCatalog} from "../sizing-properties/fleets.js";
 import {tries} from "../support/tries.js";
 import {drawFleets, TODAY} from "./fleets.js";
-import {listWorkingDesigns, type Measured, measure} from "./oracle.js";
+import {coversRegion, listWorkingDesigns, type Measured, measure} from "./oracle.js";
 
 const LIMIT_MS = 200;
 const CLEAR_MS = 20;
@@ -44,7 +44,10 @@ describe.each(drawFleets(tries(45, 9), Number(process.env.SEED ?? 1)))("the advi
   test("recommends a design that nothing beats, if any design qualifies", () => {
     const best = getRows().find(({isBest}) => isBest);
     if (getNear().length) expect(best).toBeDefined();
-    const advised = best && measure(apply(best.changes));
+    const measured = best && measure(apply(best.changes));
+    // A reserve for one management cluster can also cover a whole region.
+    const advised = measured?.level === 1 && best?.level === "region" ? {...measured, level: 2} : measured;
+    if (advised && advised !== measured) expect(coversRegion(advised.input)).toBe(true);
     expect(
       getOracle()
         .filter((other) => advised && beats(other, advised))

@@ -2,6 +2,8 @@
 
 import {max, range} from "d3";
 import {assessDesign} from "../../src/lib/analyses/designs/assessment/assess.js";
+import {summarizeLargestFailures} from "../../src/lib/analyses/failure/largest.js";
+import {forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {findConflictBetweenScenarioFields} from "../../src/lib/inputs/scenario/scenario.js";
 import {links} from "../../src/library.js";
@@ -36,6 +38,12 @@ export function measure(input: ScenarioInput): Measured {
     ms: findWorst(false),
     takeoverMs: findWorst(true)
   };
+}
+
+/** Returns whether the failure analysis finds that the other hubs take over any region without new hardware. */
+export function coversRegion(input: ScenarioInput): boolean {
+  const catalog = getCatalog(input);
+  return summarizeLargestFailures(forecastGrowth(input, catalog, TODAY).plan, catalog).regionFailure.isCovered;
 }
 
 /** Lists the designs that work and keep the fleet's requirement. A count is raised only to meet a requirement. */

@@ -9,6 +9,7 @@ import {evaluateAsNumbers, type ModelValuesAsNumbers} from "../../src/lib/common
 import {type PriceBookId, priceBookIds} from "../../src/lib/inputs/catalog/price-books.js";
 import {managementLayoutIds, type ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {completeScenario} from "../../src/lib/inputs/scenario/scenario.js";
+import {getCountRule} from "../../src/lib/model/plan/origin.js";
 import {plan} from "../../src/lib/model/plan/plan.js";
 import {pricedCatalog} from "../support/library.js";
 import {tries} from "../support/tries.js";
@@ -42,19 +43,24 @@ async function expectSteadyGrowth(settings: ScenarioInput & {priceBook: PriceBoo
   const steps = fleets.map((fleet) => {
     const scenario = completeScenario({...settings, ...fleet}, priced);
     const sizing = evaluateAsNumbers(() => computeFleetSizingWithCostTotals(scenario, priced));
-    const {bill} = plan({...settings, ...fleet}, priced);
+    const planned = plan({...settings, ...fleet}, priced);
+    const {bill} = planned;
     const counts = bill.map(({nodes}) => nodes.plan);
     // The largest sizes differ in their memory per vCPU, so a step among them can trade one for the other.
     const hugeSizes = bill.flatMap(({vcpu, memoryGiB}) =>
       memoryGiB.plan > HUGE_GIB ? [vcpu.plan, memoryGiB.plan] : []
     );
-    return {fleet, values: monotonicValues(sizing), counts: [counts, hugeSizes].join()};
+    const isBuiltEarly = getCountRule(planned) === "nodes";
+    return {fleet, values: monotonicValues(sizing), counts: [counts, hugeSizes].join(), isBuiltEarly};
   });
 
   for (const [before, after] of pairs(steps)) {
     const [managementClusters = 0] = before.values;
     const isProportional =
       after.fleet.machines * before.fleet.clusters === before.fleet.machines * after.fleet.clusters;
+    // Whether an early management cluster pays depends on the machines per cluster.
+    if (before.isBuiltEarly && !isProportional && Number(after.values[0]) < managementClusters) continue;
+
     // Adding a management cluster can shrink the others, so only the count must not fall then.
     const isComparable = after.values[0] === managementClusters && (isProportional || managementClusters < 3);
     // With N+1, another number of nodes can need less in total. They can also be of the next size, which has half as
