@@ -4,6 +4,7 @@
 import {execFileSync} from "node:child_process";
 import {parseArgs} from "node:util";
 import {benchmarkCli} from "./bench/cli.js";
+import {benchmarkFeatures} from "./bench/features.js";
 import {type BenchmarkResult, type BenchmarkRun, BUDGET_COMMIT, formatBenchmarkResult} from "./bench/measurement.js";
 import {benchmarkModel} from "./bench/model.js";
 import {benchmarkProject} from "./bench/project.js";
@@ -18,6 +19,7 @@ const suites: Readonly<Record<string, (run: BenchmarkRun) => AsyncIterable<Bench
   cli: benchmarkCli,
   site: benchmarkSite,
   plans: benchmarkReferences,
+  features: benchmarkFeatures,
   project: benchmarkProject
 };
 
@@ -39,7 +41,7 @@ if (!hasBudgets) console.log(`Time budgets are ratios. To check them, add --agai
 
 const roots = [".", ...(commit ? [checkOut(commit)] : [])];
 const selected = Object.entries(suites).filter(([name]) => !positionals.length || positionals.includes(name));
-if (selected.some(([name]) => ["cli", "site", "plans"].includes(name)))
+if (selected.some(([name]) => ["cli", "site", "plans", "features"].includes(name)))
   for (const cwd of roots) execFileSync("npm", ["run", "build"], {cwd});
 
 for (const [, measure] of selected)

@@ -6,6 +6,9 @@ import {type BenchmarkResult, type BenchmarkRun, getMedian, measureAlternately} 
 const TYPICAL = {rounds: 7};
 const DEMANDING = {rounds: 3};
 
+/** The reference commit has another default. */
+const SAME_BOM = "--sized-for first-order";
+
 const centralMetrics = "--regions 10 --hosts new --centralize-metrics true --metrics-filter all";
 const hyperShift = "--control-plane-machines 0 --hosted-control-planes hypershift --hosts new --regions 3";
 
@@ -43,13 +46,13 @@ export async function* benchmarkCli({roots, isQuick}: BenchmarkRun): AsyncIterab
     const times = await measureAlternately(
       roots,
       isQuick ? 1 : rounds,
-      (root) => measureCommand(root, `plan ${flags}`).cpuMs
+      (root) => measureCommand(root, `plan ${flags} ${SAME_BOM}`).cpuMs
     );
-    yield {name: `headroom plan, ${name}, CPU`, unit: "ms", values: times.map(getMedian)};
+    yield {name: `headroom plan, ${name}, CPU`, unit: "ms", maxRatio: 1, values: times.map(getMedian)};
   }
 
   const searches = await measureAlternately(roots, isQuick ? 1 : DEMANDING.rounds, (root) =>
-    measureCommand(root, SLOWEST_SEARCH)
+    measureCommand(root, `${SLOWEST_SEARCH} ${SAME_BOM}`)
   );
   const getMedians = (key: "cpuMs" | "peakMB") => searches.map((runs) => getMedian(runs.map((run) => run[key])));
   const name = "headroom designs, 3,000 clusters in 6 regions and 2 environments for 5 years";
@@ -60,7 +63,7 @@ export async function* benchmarkCli({roots, isQuick}: BenchmarkRun): AsyncIterab
 /** A module that prints the resources that its process used as the last line of standard error. */
 const usageReporter = `data:text/javascript,process.on("exit", () => console.error(JSON.stringify(process.resourceUsage())))`;
 
-function measureCommand(cwd: string, command: string): {cpuMs: number; peakMB: number} {
+export function measureCommand(cwd: string, command: string): {cpuMs: number; peakMB: number} {
   const args = ["--import", usageReporter, "build/command/start.js", ...command.split(" ")];
   const {status, stderr} = spawnSync(process.execPath, args, {
     cwd,

@@ -56,8 +56,7 @@ const bank: Fleet = {
   etcdNodes: "own",
   centraliseMetrics: true,
   objectRetentionDays: 396,
-  survive: "region",
-  sizedFor: "first-order"
+  survive: "region"
 };
 
 const XL_FLEET = "1,800 clusters on Nutanix";
@@ -71,7 +70,8 @@ function varyFleets(round: number, work: ModelRequest["work"]): Fleet[] {
   return listFleetNames(work).map((name) => {
     const fleet = fleets[name] ?? bank;
     const clusters = fleet.clusters + round;
-    return {...fleet, clusters, machines: clusters * (15 + ((7 * round) % 17))};
+    // The reference commit has another default, and both sides must calculate the same BOM.
+    return {...fleet, sizedFor: "first-order", clusters, machines: clusters * (15 + ((7 * round) % 17))};
   });
 }
 

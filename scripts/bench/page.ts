@@ -26,6 +26,7 @@ export const conditions = {
     && document.querySelector("#steps svg")
     && isScreenCurrent()`,
   layouts: `document.querySelector(".layouts .bar-meter, .sheet [data-row=tco] td") && document.querySelector("#failures table") && isScreenCurrent()`,
+  sheet: `document.querySelector(".sheet [data-row=tco] td") && isScreenCurrent()`,
   cost: `document.querySelector("#books table") && isScreenCurrent()`,
   complete: `document.querySelector("main.has-scenario table") && isScreenCurrent()`,
   bars: `document.querySelector(".stops i") && !document.querySelector(".stops .outdated")`,

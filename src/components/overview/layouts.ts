@@ -2,10 +2,12 @@
 
 import type {Offer} from "../../lib/analyses/designs/offers/offer.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {describeClusterCountReason} from "../../lib/notices/summary.js";
 import {createApplyButton} from "../designs/apply-button.js";
 import {dimElementWhenStale, el} from "../dom.js";
-import {isCurrentScenario} from "../page-scenario.js";
+import {whenPageIsIdle} from "../idle.js";
+import {getScenarioStore, isCurrentScenario} from "../page-scenario.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
 import {ask} from "../workers/ask.js";
 import type {OptionsResult} from "../workers/watch.js";
@@ -33,5 +35,13 @@ export function renderBestSaving(
 export function prepareLayoutsPage(options: OptionsResult): void {
   if (!options?.value.advice || !isCurrentScenario(options.input)) return;
   // The Layouts page asks again after a failure, and reports it.
-  for (const name of ["requirements", "costNotes"] as const) ask(name, options.input).catch(() => {});
+  for (const name of ["requirements", "costNotes", "budgetClusters"] as const) ask(name, options.input).catch(() => {});
+  prepareSheet(options.input).catch(() => {});
+}
+
+/** Calculates the columns of the comparison sheet, once this page has nothing else to do. */
+async function prepareSheet(input: ScenarioInput): Promise<void> {
+  await whenPageIsIdle();
+  const [store, {loadLayoutSheet}] = await Promise.all([getScenarioStore(), import("../sheet/layout-columns.js")]);
+  if (isCurrentScenario(input)) await loadLayoutSheet(store, "page");
 }

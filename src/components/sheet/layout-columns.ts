@@ -15,7 +15,7 @@ import type {Option, OptionList} from "../../lib/analyses/designs/options/rows.j
 import {getSheet} from "../state/options.js";
 import type {ScenarioStore} from "../state/store.js";
 import {type AskOptions, ask, askForOptions} from "../workers/ask.js";
-import {type ColumnRequest, listOptionColumns, loadSheet, type PageColumn} from "./columns.js";
+import {type ColumnRequest, listOptionColumns, loadSheet, type PageColumn, type PageSheet} from "./columns.js";
 
 /** A column with what decides its position. */
 interface Entry extends ColumnRequest {
@@ -83,6 +83,9 @@ export async function listLayoutColumns(store: ScenarioStore, channel: string): 
     ({count}) => count
   ).map(({level: _level, hubs: _hubs, count: _count, ...request}) => request);
 }
+
+export const loadLayoutSheet = async (store: ScenarioStore, channel: string): Promise<PageSheet> =>
+  loadSheet(store, await listLayoutColumns(store, channel), channel);
 
 /** Resolves to an option's other layouts. Those without failover get a required zone reserve, even if it has none. */
 export async function askForLayouts(
