@@ -41,7 +41,10 @@ export function editSheet(start: Sheet, after: ScenarioInput, context: SheetCont
   // Whatever an edit of the option's own fleet drops or adds still holds for the shared fleet.
   const locked = after.lockHardware && !before.lockHardware ? listLockedCells(after) : [];
   const isAllOwn = kind.isOwn || locked.length > 0 || ("fleet" in option.changes && isChanged("fleet"));
+  // A lock that has moved to another place left its pools with that place, where another locked option can hold them.
+  const unlocked = before.lockHardware && !after.lockHardware ? listLockedCells(after).map(omitScope) : [];
   const isResult = (id: string) =>
+    unlocked.includes(id) ||
     (id === "approval" && Boolean(after.approved)) ||
     (id === "layout" && Boolean(after.keptPlacement?.length) && !isSameData(before.keptPlacement, after.keptPlacement));
 
