@@ -29,7 +29,7 @@ import {StdoutWriteError, writeToStdout} from "./system/write-output.js";
 import {prepareParquetExport} from "./system/write-parquet.js";
 
 /** The version in package.json. Importing that file would put all of it in the bundle. */
-const VERSION = "0.12.0";
+const VERSION = "1.0.0";
 
 /**
  * Parses the arguments, runs the command and writes its output. If a check fails, it also prints one line to standard

@@ -18,7 +18,7 @@ headroom:
   variables:
     # A tarball, a package name in your registry, or a Git URL such as
     # git+https://gitlab.example.com/platform/headroom.git. A Git URL is rebuilt on every run.
-    HEADROOM_PACKAGE: headroom-0.12.0.tgz
+    HEADROOM_PACKAGE: headroom-1.0.0.tgz
     SCENARIO: fleet.json
     MANIFESTS: "" # A folder of cluster manifests or a rendered file, which gives the fleet and its regional split.
     APPROVED: "" # An approved plan to check against, such as approved.json.
