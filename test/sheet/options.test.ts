@@ -214,6 +214,15 @@ describe("a stored sheet", () => {
   const read = (edit: (stored: {options: object[]}) => object, input = store.value) =>
     parseSheet(JSON.stringify(edit(JSON.parse(text))), input, context);
 
+  test("has the same text in whatever order its cells were edited", () => {
+    const sheet = getSheet(store);
+    const cells = Object.entries({"pools|aws": ["platform=8x32"], "discountPercent|aws": 10});
+    const format = (added: typeof cells) =>
+      formatSheet({...sheet, shared: {...sheet.shared, ...Object.fromEntries(added)}});
+    expect(format(cells)).toContain("discountPercent|aws");
+    expect(format(cells.toReversed())).toBe(format(cells));
+  });
+
   test("gives a hand edit of the plan to every option", () => {
     const {sheet} = read((stored) => stored, {...store.value, clusters: 450});
     expect(listPlans(sheet as Sheet).map(({clusters}) => clusters)).toEqual([450, 450]);

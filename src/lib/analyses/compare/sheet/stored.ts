@@ -28,7 +28,8 @@ export const formatSheet = memoize((sheet: Sheet): string => {
     ...listChangedCells(shared, toCells(applyOption(sheet).input)),
     ...Object.keys(getSelected(sheet).changes)
   ];
-  const hidden = Object.fromEntries(ids.map((id) => [id, shared[id] ?? null]));
+  // The order of the shared cells depends on the edits, and a sheet that was saved and opened must give the same text.
+  const hidden = Object.fromEntries(ids.sort().map((id) => [id, shared[id] ?? null]));
   return JSON.stringify({version: CURRENT_DEFAULTS_VERSION, ...rest, hidden} satisfies StoredSheet);
 });
 
