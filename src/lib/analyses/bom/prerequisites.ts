@@ -57,7 +57,7 @@ export function listPrerequisites(plan: Plan): ManagementClusterPrerequisite[] {
   const fleetCluster = bill.find(({hostsEtcd, managementCluster}) => hostsEtcd && managementCluster === null);
   const isFleetOnPremises = fleetCluster && getRegionPriceBookId(fleetCluster.region, scenario) === "onprem";
   const quantity = onPremises.length + (isFleetOnPremises ? 1 : 0);
-  const details = isFleetOnPremises ? "one per management cluster, and one for the fleet controller" : undefined;
+  const details = isFleetOnPremises ? "includes one for the fleet controller" : undefined;
   const common = [
     ...names.flatMap((name) => (name && quantity ? {name, managementClusters: onPremises, quantity, details} : [])),
     ...listHostGroups(plan, onPremises),
