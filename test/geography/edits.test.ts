@@ -56,6 +56,17 @@ test("a renamed cloud region keeps its prices and its location", () => {
   expect(describeFigures(rename(cloud, "sa-east-1", "blue").value)).toEqual(describeFigures(cloud));
 });
 
+test("naming the only row's region leaves a what-if's fleet out of the baseline", () => {
+  const store = new ScenarioStore(catalog, {clusters: 2_500, machines: 7_500});
+  store.useLocator(locator);
+  store.set({clusters: 40, machines: 800});
+  store.set(editFleet(completeScenario(store.value, catalog), {index: 0}, "region", "Lisbon"));
+
+  const named = {regions: [{name: "Lisbon"}]};
+  expect(completeScenario(store.value, catalog)).toMatchObject({...named, clusters: 40, machines: 800});
+  expect(completeScenario(store.baseline, catalog)).toMatchObject({...named, clusters: 2_500, machines: 7_500});
+});
+
 test("another price region is a what-if", () => {
   const cloud: ScenarioInput = {clusters: 300, provider: "aws", regions: [{name: "us-east-1", share: 1}]};
   const store = rename(cloud, "us-east-1", "sa-east-1");
