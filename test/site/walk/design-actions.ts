@@ -18,6 +18,9 @@ export const designActions: Readonly<Record<string, Action>> = {
       const state = await toggle.getAttribute("aria-checked");
       await toggle.click();
       await meeting.lookAtTop();
+      // An optional tier has no row while neither the plan nor its baseline has it.
+      if (name === "Controllers" && state === "true" && !(await toggle.count())) return;
+
       meeting.report("dead switch", (await toggle.getAttribute("aria-checked")) === state && `it stays ${state}`);
       meeting.reverse = () => toggle.click();
     }
