@@ -57,7 +57,7 @@ function createFleet({clusters, regions, settings}: (typeof sizes)[number]): Fle
 const timeCall =
   (call: (input: ScenarioInput, list: string) => unknown): Feature =>
   ({input, list}, round) => {
-    const classes = input.classes?.map((row) => ({...row, workers: row.workers + round + 1}));
+    const classes = input.classes?.map((row) => ({...row, workers: row.workers - (round + 1) / 2}));
     const start = performance.now();
     call({...input, ...(classes && {classes})}, list);
     return performance.now() - start;
