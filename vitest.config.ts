@@ -1,22 +1,45 @@
 // Configures the Vitest projects, one or more for each test suite.
 
+import {globSync} from "node:fs";
 import {freemem} from "node:os";
-import {defineConfig} from "vitest/config";
+import {matchesGlob} from "node:path";
+import {defineConfig, type TestProjectInlineConfiguration} from "vitest/config";
 import {v8Flags} from "./scripts/v8-flags.js";
+import {FROZEN_DATA_FLAGS, TYPESCRIPT_FLAGS} from "./test/support/node-flags.js";
+
+type ProjectOptions = NonNullable<TestProjectInlineConfiguration["test"]>;
 
 // A test's folder and suffix decide its suite; CONTRIBUTING.md lists the suites.
 const programTests = "test/**/*.programs.test.ts";
 const slowTests = "test/**/*.slow.test.ts";
+const deepTests = "test/**/*.deep.test.ts";
+const packageTests = "test/**/*.package.test.ts";
 const siteTests = "test/site/**";
 const otherBrowserTests = "test/browsers/**";
 const clusterTests = "test/cluster/**";
 
+/** These tests read the coefficients in data/. The others read test/support/frozen-coefficients.yaml over them. */
+const liveTests = [
+  // Tests against measurements and published figures
+  "test/{golden,field-reports,reported-costs}*.test.ts",
+  "test/measurements/*",
+  // Properties
+  "test/{advice,sizing-properties}/*",
+  "test/answers/{actions,agreement}.*",
+  // Baselines
+  "test/{baseline,published}.*",
+  "test/manual/*",
+  // Tests that compare their results with those of another process or build
+  "test/{cli,cli-sweep,large-files,parallel-sweep}.*",
+  "test/cli/{ci-recipe,mistakes}.*",
+  "test/site/{own-page,storage}.*"
+];
+
 /**
- * These options let Node load the model directly. Vitest's module runner turns every imported name into a getter, which
- * slows numeric code. Watch mode still needs that runner to detect changes.
+ * This lets Node load the model directly. Vitest's module runner turns every imported name into a getter, which slows
+ * numeric code. Watch mode still needs that runner to detect changes.
  */
 const nativeModel = process.argv.includes("run") && {
-  execArgv: [...v8Flags, "--import", new URL("scripts/register-typescript.js", import.meta.url).href],
   server: {deps: {external: [/\/src\/(lib|cli|operations|importers|evidence|data|system)\/.*\.ts$/]}}
 };
 
@@ -24,43 +47,65 @@ const nativeModel = process.argv.includes("run") && {
 const modelOptions = {
   chaiConfig: {truncateThreshold: 300},
   ...nativeModel,
+  execArgv: [...v8Flags, ...TYPESCRIPT_FLAGS],
   setupFiles: "test/support/fixed-seed.ts",
   isolate: false, // the model is pure, so files share the parsed tables
   testTimeout: 900_000,
   hookTimeout: 900_000
-};
+} satisfies ProjectOptions;
 
-const builtSiteOptions = {
-  globalSetup: "test/site/build-site.ts",
+/** These are for tests that wait for another process. */
+const retryOptions = {
   retry: 1, // a test that passes on its second try is reported as such
   expect: {poll: {timeout: 30_000}},
   testTimeout: 240_000,
   hookTimeout: 240_000
-};
+} satisfies ProjectOptions;
 
-const browserOptions = {...builtSiteOptions, isolate: false}; // files share the model and the browser
+const browserOptions = {
+  ...modelOptions,
+  ...retryOptions,
+  globalSetup: "test/site/build-site.ts"
+} satisfies ProjectOptions;
+
+/** Returns a project with the frozen coefficients, and one named NAME-live for the live tests among its files. */
+function splitByData(
+  name: string,
+  {include, exclude = []}: {include: string; exclude?: string[]},
+  options: ProjectOptions
+): TestProjectInlineConfiguration[] {
+  const files = globSync(include, {exclude});
+  const isLive = (file: string) => liveTests.some((pattern) => matchesGlob(file, pattern));
+  const frozen = {execArgv: [...v8Flags, ...FROZEN_DATA_FLAGS], provide: {hasFrozenData: true}};
+  return [
+    {test: {name, include: [include], exclude: [...exclude, ...liveTests], ...options, ...frozen}},
+    {test: {name: `${name}-live`, include: files.filter(isLive), ...options}}
+  ];
+}
+
+const otherSuites = [siteTests, otherBrowserTests, clusterTests, packageTests, programTests, slowTests, deepTests];
 
 export default defineConfig({
   test: {
     env: {TZ: "UTC", COLUMNS: ""},
     maxWorkers: 2,
     fsModuleCache: true,
-    sharedViteServer: false, // a shared server would load the model natively in the browser suites too
+    sharedViteServer: false, // a shared server would load the model natively in the other browsers' suite too
     projects: [
+      ...splitByData("model", {include: "test/**/*.test.ts", exclude: otherSuites}, modelOptions),
+      ...splitByData("slow", {include: slowTests, exclude: [siteTests]}, modelOptions),
+      ...splitByData("programs", {include: programTests}, {...modelOptions, ...retryOptions}),
       {
         test: {
-          name: "model",
-          include: ["test/**/*.test.ts"],
-          exclude: [siteTests, otherBrowserTests, clusterTests, programTests, slowTests],
-          ...modelOptions
+          name: "site",
+          include: ["test/site/*.test.ts"],
+          exclude: [programTests, slowTests, deepTests, packageTests],
+          ...browserOptions
         }
       },
-      {test: {name: "slow", include: [slowTests], exclude: [siteTests], ...modelOptions}},
-      {test: {name: "programs", include: [programTests], ...modelOptions, ...builtSiteOptions}},
-      {
-        test: {name: "site", include: [`${siteTests}/*.test.ts`], exclude: [programTests, slowTests], ...browserOptions}
-      },
-      {test: {name: "slow-site", include: [`${siteTests}/*.slow.test.ts`], ...browserOptions}},
+      ...splitByData("slow-site", {include: "test/site/*.slow.test.ts"}, browserOptions),
+      ...splitByData("deep-site", {include: "test/site/*.deep.test.ts"}, browserOptions),
+      {test: {name: "package", include: [packageTests], ...browserOptions}},
       {
         test: {
           name: "browsers",

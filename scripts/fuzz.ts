@@ -20,7 +20,7 @@ function fuzzSite(walks = "30", seed = String(newSeed)): void {
   const command = [
     "node_modules/vitest/vitest.mjs",
     "run",
-    "--project=slow-site",
+    "--project=deep-site",
     "--reporter=verbose",
     "random-walks"
   ];

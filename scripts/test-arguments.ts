@@ -5,25 +5,32 @@ import {resolve, sep} from "node:path";
 import {parseArgs} from "node:util";
 
 export interface Suite {
-  /** These commands run before the tests. They are either checks or installation steps. */
-  readonly steps?: readonly string[];
+  /** These commands check the code while the tests run. */
+  readonly checks?: readonly string[];
+  /** This command installs what the tests need. */
+  readonly setup?: string;
   /** The suite runs these projects from vitest.config.ts. */
   readonly projects?: readonly string[];
-  /** These projects need a browser. */
-  readonly browserProjects?: readonly string[];
+  readonly needsBrowser?: boolean;
 }
 
 const installPrograms = "tsx scripts/ensure-programs.ts";
 
+/** Returns a project that reads the frozen coefficients, and its counterpart that reads the live ones. */
+const withLive = (project: string): string[] => [project, `${project}-live`];
+
 /** Maps each suite name, as in `npm test -- slow programs`, to what it runs. */
 export const suites: Readonly<Record<string, Suite>> = {
-  code: {steps: ["biome ci --error-on-warnings", "tsc --checkers 1", "tsx scripts/check-pages.ts"]},
-  model: {projects: ["model"]},
-  site: {projects: ["site"], browserProjects: ["site"]},
-  slow: {projects: ["slow", "slow-site"], browserProjects: ["slow-site"]},
-  programs: {steps: [installPrograms], projects: ["programs"], browserProjects: ["programs"]},
-  browsers: {steps: [`${installPrograms} browsers`], projects: ["browsers"]},
-  cluster: {steps: [installPrograms], projects: ["cluster"]}
+  code: {checks: ["biome ci --error-on-warnings", "tsc --checkers 1", "tsx scripts/check-pages.ts"]},
+  model: {projects: withLive("model")},
+  site: {projects: ["site"], needsBrowser: true},
+  slow: {projects: withLive("slow")},
+  journeys: {projects: withLive("slow-site"), needsBrowser: true},
+  package: {projects: ["package"], needsBrowser: true},
+  deep: {projects: withLive("deep-site"), needsBrowser: true},
+  programs: {setup: installPrograms, projects: withLive("programs")},
+  browsers: {setup: `${installPrograms} browsers`, projects: ["browsers"]},
+  cluster: {setup: installPrograms, projects: ["cluster"]}
 };
 const defaultSuites = ["code", "model", "site"];
 

@@ -1,6 +1,7 @@
 // Runs the linter, the type check and the test suites, and prints the totals. `npm test` and .ci/run call it.
 
-import {execFileSync, spawnSync} from "node:child_process";
+import {execFileSync, spawn} from "node:child_process";
+import {once} from "node:events";
 import {mkdtempSync, readFileSync} from "node:fs";
 import {tmpdir} from "node:os";
 import {join} from "node:path";
@@ -22,24 +23,26 @@ const selected = [
   ...named.filter((suite) => !suite.projects),
   ...Object.values(suites).filter((suite) => suite.projects?.some((name) => projects.includes(name)))
 ];
-const steps = [...new Set(selected.flatMap((suite) => suite.steps ?? []))].map((step) => step.split(" "));
+const setups = [...new Set(selected.flatMap((suite) => suite.setup ?? []))];
+const checks = [...new Set(selected.flatMap((suite) => suite.checks ?? []))];
 
 // One run for all projects builds the site once and keeps the workers busy.
-if (projects.length)
-  steps.push([
-    "vitest",
-    "run",
-    ...projects.map((name) => `--project=${name}`),
-    ...(given.shard ? [`--shard=${given.shard}`] : []),
-    ...["default", "json", "./scripts/time-reporter.ts"].map((name) => `--reporter=${name}`),
-    ...given.paths
-  ]);
+const vitest = [
+  "vitest",
+  "run",
+  ...projects.map((name) => `--project=${name}`),
+  ...(given.shard ? [`--shard=${given.shard}`] : []),
+  ...["default", "json", "./scripts/time-reporter.ts"].map((name) => `--reporter=${name}`),
+  ...given.paths
+];
 
-const usesBrowser = selected.some((suite) => suite.browserProjects?.some((name) => projects.includes(name)));
-const browserProblem = usesBrowser ? await ensureBrowser() : undefined;
+const browserProblem = selected.some((suite) => suite.needsBrowser) ? await ensureBrowser() : undefined;
 process.env.HEADROOM_NO_BROWSER = browserProblem ? "1" : "";
 
-const results = steps.flatMap(runStep);
+// The checks run beside the tests, whose workers first wait for the site's build.
+const installed = await runInTurn(setups);
+const [checked, tested] = await Promise.all([runInTurn(checks), projects.length ? runStep(vitest) : []]);
+const results = [...installed, ...checked, ...tested];
 if (browserProblem) {
   console.log(`The browser tests were skipped: ${browserProblem}`);
   console.log('To get a browser, install Google Chrome or run "npx playwright-core install --with-deps chromium".');
@@ -89,17 +92,24 @@ interface TestResult {
   readonly message: string;
 }
 
+async function runInTurn(commands: readonly string[]): Promise<TestResult[]> {
+  const results: TestResult[] = [];
+  for (const command of commands) results.push(...(await runStep(command.split(" "))));
+  return results;
+}
+
 /**
  * Runs a command and returns its test results, plus a result for the command unless a failed test explains its failure.
  * CI=1 keeps Vitest from writing missing snapshots.
  */
-function runStep([command = "", ...args]: readonly string[]): TestResult[] {
+async function runStep([command = "", ...args]: readonly string[]): Promise<TestResult[]> {
   const name = [command, ...args].join(" ");
   console.log(`> ${name}`);
   const output = command === "vitest" ? [`--outputFile.json=${report}`] : [];
   const env = {...process.env, CI: "1"};
   const start = performance.now();
-  const {status} = spawnSync(process.execPath, [findToolScript(command), ...args, ...output], {stdio: "inherit", env});
+  const child = spawn(process.execPath, [findToolScript(command), ...args, ...output], {stdio: "inherit", env});
+  const [status] = await once(child, "close");
   console.log(`${command} took ${((performance.now() - start) / 1000).toFixed(1)} s.`);
 
   const tests = output.length ? readTestResults(report) : [];

@@ -4,6 +4,7 @@ import {rollup} from "d3-array";
 import {describe, expect, test} from "vitest";
 import {commandLine} from "./support/cli-files.js";
 import {readRecords} from "./support/released.js";
+import {sampleCases} from "./support/tries.js";
 
 /** The files of a folder that say what it sets up, and the flags that generated it. */
 interface RecordedFolder {
@@ -38,10 +39,10 @@ const countByRegion = (files: RecordedFolder["files"]) =>
     (site) => site.split("/")[1]
   );
 
-describe.each(["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.12.0"])(
+describe.each(["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.12.0", "1.0.0"])(
   "a folder from release %s",
   (release) => {
-    test.each(readRecords<RecordedFolder>(`folders/${release}`))(
+    test.each(sampleCases(readRecords<RecordedFolder>(`folders/${release}`)))(
       "keeps each management cluster in its region: $flags",
       async (folder) => {
         const once = await regenerate(folder);

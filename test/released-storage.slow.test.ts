@@ -13,7 +13,6 @@ import {parseScenarioFile} from "../src/lib/inputs/scenario/file.js";
 import {loadCustomPriceBook} from "../src/lib/model/cost/custom-price-book.js";
 import {listNotices} from "../src/lib/notices/plan-notices.js";
 import {getCatalog} from "./sizing-properties/fleets.js";
-import {LIGHT_NKP} from "./support/nkp.js";
 
 const saved: {name: string; file: ScenarioInput & {approved: Approval}}[] = readFileSync(
   new URL("./released/storage-0.8.0.jsonl", import.meta.url),
@@ -25,7 +24,11 @@ const saved: {name: string; file: ScenarioInput & {approved: Approval}}[] = read
 
 const catalog = getCatalog({});
 // That release counted too little for NKP's Rook Ceph and nothing for its observers, whose workers can need a server.
-const open = (file: object) => parseScenarioFile(JSON.stringify({...LIGHT_NKP, ...file}), catalog).input;
+const open = (file: object) =>
+  parseScenarioFile(
+    JSON.stringify({components: {"nkp-ceph": 0, "nkp-observer": 0}, tenants: {nkp: 0}, ...file}),
+    catalog
+  ).input;
 const forecast = (input: ScenarioInput, tables = catalog) => forecastGrowth(input, tables, "2026-12-30");
 
 describe.each(saved)("$name", ({file}) => {

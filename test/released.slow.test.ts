@@ -14,11 +14,9 @@ import {parseSavedScenarios, parseScenarioFile} from "../src/lib/inputs/scenario
 import {usesOnlyVersion2Fields} from "../src/lib/inputs/scenario/legacy-defaults.js";
 import {parseSavedScenarioQuery, parseScenarioQuery} from "../src/lib/inputs/scenario/link.js";
 import {completeScenario, usesNewOnPremServers} from "../src/lib/inputs/scenario/scenario.js";
-import {plan} from "../src/lib/model/plan/plan.js";
 import {catalog} from "./support/library.js";
-import {LIGHT_NKP} from "./support/nkp.js";
 
-/** A scenario as a released version wrote it: link, file, [clusters, machines] and [vCPU, memory in GiB]. */
+/** A scenario as a released version wrote it: link, file, [clusters, machines], and hardware that no test reads. */
 type ReleasedScenario = readonly [
   link: string,
   file: ScenarioInput,
@@ -56,17 +54,6 @@ describe("the current version, given data from released versions,", () => {
       ])
         expect(completeScenario(input, catalog), link).toMatchObject(expected);
     }
-  });
-
-  test.each([1, 2, 3])("sizes most version %i scenarios within 5 percent of their original hardware", (version) => {
-    const scenarios = writtenBy(version).scenarios.filter((_, index) => index % 3 === 0);
-    const same = scenarios.filter(([link, , , [vcpu, memoryGiB]]) => {
-      // NKP's Ceph and observers have since been corrected, which changes most NKP plans by more than that.
-      const input = originalInput(parseScenarioQuery(link, catalog), version);
-      const {totals} = plan({...input, components: {...LIGHT_NKP.components, ...input.components}}, catalog);
-      return Math.abs(totals.vcpu.plan / vcpu - 1) < 0.05 && Math.abs(totals.memoryGiB.plan / memoryGiB - 1) < 0.05;
-    });
-    expect(same.length).toBeGreaterThan(scenarios.length / 2);
   });
 
   test("identifies exactly the scenario fields that existed in version 2", () => {

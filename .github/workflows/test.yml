@@ -8,6 +8,7 @@ permissions:
   contents: read
 env:
   CHROME_PATH: /usr/bin/google-chrome # the only browser of the image that is let into its sandbox
+  SAMPLE: standard
 jobs:
   model:
     runs-on: ubuntu-24.04
@@ -46,7 +47,7 @@ jobs:
       - run: npm ci
       - run: sudo env "PATH=$PATH" node_modules/.bin/tsx scripts/ensure-programs.ts # apt needs root
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 # the package is tested without a network
-      - run: npm test -- slow programs --shard ${{matrix.shard}}/${{strategy.job-total}}
+      - run: npm test -- slow journeys deep package programs --shard ${{matrix.shard}}/${{strategy.job-total}}
   browsers:
     if: github.event_name == 'push'
     runs-on: ubuntu-24.04

@@ -8,7 +8,7 @@ import {type DatedPlan, getDesignBudget, type WorkloadName, workloads} from "./w
 
 const ROUNDS = 3;
 
-/** Yields each count with its budget. The counts do not depend on the machine, so a test checks them too. */
+/** Yields each count with its budget. */
 export async function* benchmarkDesigns(isQuick: boolean): AsyncIterable<BenchmarkResult> {
   const plans = Object.entries(timedCases).map(([name, draw]) => ({...draw(), name}));
   const names = Object.keys(workloads) as WorkloadName[];

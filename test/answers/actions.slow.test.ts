@@ -5,7 +5,6 @@ import {describe, expect, test} from "vitest";
 import {buildForecastHeadline} from "../../src/lib/analyses/growth/headline.js";
 import {getErrorMessage} from "../../src/lib/common/text/parse.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
-import {fixedMachineLimit} from "../support/machine-limit.js";
 import {tries} from "../support/tries.js";
 import {counterexamples, drawAgreementCases, referenceCases, reopenApproved, riskyCases} from "./cases.js";
 import {quickChecks, slowChecks} from "./statements.js";
@@ -28,7 +27,7 @@ describe.each(Object.entries(checks))("%s", (name, check) => {
     for (const [id, draw] of cases) {
       const {input, today, name: fleet} = draw();
       // The example's layouts cost the same, unless its regions outgrow the limit on Machines or those of NKP.
-      const limits = {...fixedMachineLimit.overrides, "limit/nkp-clusters": 5_000, "limit/nkp-objects": 200_000};
+      const limits = {"tested/machine": 20_000, "limit/nkp-clusters": 5_000, "limit/nkp-objects": 200_000};
       const outgrown = name === "testedMaximum" && {overrides: {...limits, ...input.overrides}};
       await check(openPlan({...input, ...outgrown}, today)).then(
         (count) => {

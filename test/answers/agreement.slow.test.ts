@@ -1,158 +1,282 @@
+// Checks that every entry point, analysis and file gives one answer for a plan. Set SEED=7 to draw other plans.
+// test/site/agreement.slow.test.ts does the same in the browser.
+
+import {range, rollup, sum} from "d3-array";
+import {csvParse} from "d3-dsv";
+import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {comparePlansOnAllMetrics, comparePlanTotals} from "../../src/lib/analyses/compare/compare.js";
-import {planAllLayouts} from "../../src/lib/analyses/designs/candidates/layouts.js";
-import {analyzeZoneClusterAndRegionOutages} from "../../src/lib/analyses/failure/failure.js";
-import {buildForecast, forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
-import {measureColumn} from "../../src/lib/analyses/queries/column.js";
-import {convertPlanToSweepRow} from "../../src/lib/analyses/sweep/rows.js";
-import {formatNumber, formatUsd} from "../../src/lib/common/text/format.js";
-import type {PriceBookId} from "../../src/lib/inputs/catalog/price-books.js";
+import {type BomLine, buildBom} from "../../src/lib/analyses/bom/bom.js";
+import {approvePlan} from "../../src/lib/analyses/growth/approve.js";
+import {forecastGrowth, type GrowthForecast} from "../../src/lib/analyses/growth/forecast.js";
+import {buildOrderTable} from "../../src/lib/analyses/growth/orders/table.js";
+import {getBomRunway} from "../../src/lib/analyses/growth/runway.js";
+import {priceBookIds} from "../../src/lib/inputs/catalog/price-books.js";
+import {parseAddress} from "../../src/lib/inputs/scenario/address.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
-import {resolvePriceBookId} from "../../src/lib/inputs/scenario/scenario.js";
-import {resolveForecastInputs} from "../../src/lib/model/fleet/projection.js";
-import {planBom, withoutOrder} from "../../src/lib/model/plan/bom-plan.js";
-import {getPlanHardwareTotals} from "../../src/lib/model/plan/hardware.js";
-import {plan} from "../../src/lib/model/plan/plan.js";
-import {describePlanCost, formatPlanHeadline} from "../../src/lib/notices/headline.js";
-import {describeManagementClusterCount} from "../../src/lib/notices/summary.js";
-import {formatForecastReport} from "../../src/lib/outputs/growth.js";
-import {buildPlanFile} from "../../src/lib/outputs/plan-file.js";
-import {formatPlanReport} from "../../src/lib/outputs/plan-text.js";
-import {sumBomByTier} from "../support/bom-subtotals.js";
+import {formatScenarioQuery, parseScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
+import {isOwnedPool, listClusters} from "../../src/lib/model/design/design.js";
+import {withFleetSize} from "../../src/lib/model/fleet/projection.js";
+import {evaluateFleet} from "../../src/lib/model/fleet/resolve-design.js";
+import {planBom} from "../../src/lib/model/plan/bom-plan.js";
+import {hasOwnedPools} from "../../src/lib/model/plan/existing-design.js";
+import {getPurchasedServerCount} from "../../src/lib/model/plan/hardware.js";
+import type {Plan} from "../../src/lib/model/plan/plan.js";
+import {runsOnKnownHosts} from "../../src/lib/model/plan/stock.js";
+import type {PurchaseOrderRow} from "../../src/lib/outputs/order-row.js";
+import {buildQuoteRequestRows} from "../../src/lib/outputs/quote-request.js";
+import * as library from "../../src/library.js";
+import {getCatalog, realisticFleet, toScenario} from "../sizing-properties/fleets.js";
+import {commandLine, commandOutput} from "../support/cli-files.js";
+import {operations, catalog as tables} from "../support/library.js";
 import {scenarioPresets} from "../support/presets.js";
-import {catalogs as books, toOption} from "../support/priced.js";
-import {readBomCsv} from "../support/tables.js";
-import {tries} from "../support/tries.js";
-import {drawScenarios} from "./cases.js";
+import {withServices} from "../support/scenarios.js";
+import {sampleCases, tries} from "../support/tries.js";
+import {readFirstOrder, readReports, readTodaysPlan} from "./analyses.js";
+import {drawAgreementCases, drawScenarios, platformCases, serverCases} from "./cases.js";
+import {type Readings, readEntryPoints} from "./entry-points.js";
 
-const SEED = 20_261_217;
-const TODAY = "2026-12-17";
+const SEED = Number(process.env.SEED ?? 1);
 
-/** One value, keyed by the output that shows it. The built pages are compared in test/site. */
-type ValueByOutput = Readonly<Record<string, number | undefined>>;
-
-/** Collects the values that several outputs share. Failure analysis replans the fleet, so it is optional. */
-function collectValues(input: ScenarioInput, withFailures: boolean): Readonly<Record<string, ValueByOutput>> {
-  const catalog = books[resolvePriceBookId(input)];
-  const planned = plan({...input, currency: {}}, catalog);
-  const json = JSON.parse(JSON.stringify(planned));
-  const file = buildPlanFile(withoutOrder(planned), catalog, TODAY, true);
-  const inCsv = (column: string) => readBomCsv(planned).reduce((sum, row) => sum + Number(row[column]), 0);
-  const twice = [1, 2].map((name) => ({name: String(name), ...toOption(planned), catalog}));
-  const compared = withFailures ? comparePlansOnAllMetrics(twice) : comparePlanTotals([planned, planned]);
-  const inComparison = (figure: string, level = "total") =>
-    compared.find((row) => row.figure === figure && row.level === level)?.values[1]?.plan ?? 0;
-  const growth = resolveForecastInputs(planned.scenario, TODAY);
-  const [first] = buildForecast({...growth, settings: {...growth.settings, horizon: 0}}, catalog).months;
-  const swept = convertPlanToSweepRow(planned);
-  const groups = sumBomByTier(planned);
-  const inGroups = (figure: "nodes" | "vcpu" | "memoryGiB") =>
-    groups.reduce((sum, group) => sum + group[figure].plan, 0);
-  const hardware = (figure: "nodes" | "vcpu" | "memoryGiB", cell: string): ValueByOutput => ({
-    plan: planned.totals[figure].plan,
-    json: json.totals[figure].plan,
-    "bill by part, summed": inGroups(figure),
-    comparison: inComparison(figure),
-    "first month of growth": first?.plan.totals[figure].plan,
-    sweep: Number(swept[cell])
-  });
-  const usd = (value: number | undefined) => value && Math.round(100 * value) / 100;
-  return {
-    nodes: hardware("nodes", "nodes"),
-    vcpu: hardware("vcpu", "vcpu"),
-    memoryGiB: hardware("memoryGiB", "memory_gib"),
-    provisionedVcpu: {plan: planned.provisioned?.totals.vcpu.plan, "bill, summed": inCsv("Total vCPU")},
-    month: {
-      plan: planned.cost?.month.plan,
-      json: json.cost.month.plan,
-      "bill, summed": usd(inCsv("Amortized monthly (USD)")),
-      comparison: inComparison("usdPerMonth"),
-      "first month of growth": first?.plan.cost?.month.plan,
-      sweep: Number(swept.usd_month)
-    },
-    ...(withFailures && {
-      unmanaged: {
-        failure: analyzeZoneClusterAndRegionOutages(planned, catalog).rows[1]?.unmanaged.clusters,
-        json: file.failure?.rows[1]?.unmanaged.clusters,
-        comparison: compared.find(({id, figure}) => id === "management-cluster" && figure === "clustersUnmanaged")
-          ?.values[0]?.plan
-      }
-    })
-  };
+/** Expects each figure to have one value in all places. Rows that cancel out can round to −0, which counts as 0. */
+function expectAgreement(readings: Readings, name: string): void {
+  for (const [figure, byPlace] of Object.entries(readings)) {
+    const places = Object.entries(byPlace).map(([place, value]) => [place, value === 0 ? 0 : value] as const);
+    const expected = places[0]?.[1];
+    expect([undefined, Number.NaN], `${figure} of ${name}`).not.toContainEqual(expected);
+    expect.soft(places, `${figure} of ${name}`).toEqual(places.map(([place]) => [place, expected]));
+  }
 }
 
-/** Lists each value that differs between outputs, with what every output shows. */
-function disagreements(input: ScenarioInput, withFailures = false): string[] {
-  return Object.entries(collectValues(input, withFailures)).flatMap(([figure, shown]) => {
-    const values = Object.values(shown);
-    expect(values.every((value) => value !== undefined && Number.isFinite(value))).toBe(true);
-    return new Set(values).size === 1 ? [] : [`${figure}: ${JSON.stringify(shown)}`];
-  });
-}
+describe("the entry points", async () => {
+  const drawn = await drawAgreementCases(tries(Infinity, 16), SEED, "2027-08-30");
+  const cases = [...drawn, ...sampleCases([...Object.values(serverCases), ...platformCases])];
 
-describe("consistency between outputs", () => {
-  test("shows the same totals in every output, for each preset and price book", () => {
-    const ids = Object.keys(books) as PriceBookId[];
-    // Failure analysis is slow, so each preset runs it with one price book. Every book is still covered.
-    const withFailures = (book: number, preset: number) => preset % ids.length === book;
-    for (const [book, priceBook] of ids.entries())
-      for (const [preset, {id, input}] of scenarioPresets.entries())
-        expect([id, priceBook, disagreements({...input, priceBook}, withFailures(book, preset))]).toEqual([
-          id,
-          priceBook,
-          []
-        ]);
+  test.each([...cases.entries()])("give plan %d one BOM, capacity, next order and TCO", async (_, draw) => {
+    const plan = draw();
+    expectAgreement(await readEntryPoints(plan), plan.name);
   });
 
-  test("shows the same totals in every output for random fleets", async () => {
-    const inputs = await drawScenarios(tries(60), SEED);
-    expect(inputs.flatMap((input) => disagreements(input))).toEqual([]);
+  const today = "2027-01-15";
+  const COST_LIMIT_USD = 2_000;
+
+  const simpleFleets = fc.record({
+    clusters: fc.integer({min: 5, max: 3_000}),
+    workers: fc.integer({min: 3, max: 30}),
+    provider: fc.constantFrom("vsphere", "nutanix", "aws", "azure"),
+    managementClusters: fc.constantFrom<"auto" | 1>("auto", 1)
   });
 
-  test("includes the Thanos VMs in the node totals of the forecast and the layout comparison", () => {
-    const centralised = scenarioPresets.map(({input}) => ({input: {...input, centraliseMetrics: true}}));
-    const withPods = [...scenarioPresets, ...centralised].filter((preset) => {
-      const input = {...preset.input, to: "none", growthPercent: 0} as const;
-      const planned = plan(input, books.onprem);
-      const nodeCount = formatNumber(getPlanHardwareTotals(planned).nodes.plan);
-      const [month = ""] =
-        formatForecastReport(forecastGrowth({...input, horizon: 1}, books.onprem, TODAY), books.onprem, {
-          details: true
-        }).match(/^\w{3} \d{4} {2}.*$/m) ?? [];
-      const present = planAllLayouts(input, books.onprem).filter(({isCurrent}) => isCurrent);
-      expect(month.split(/ {2,}/)[3]).toBe(nodeCount);
-      expect(present.map((layout) => formatNumber(getPlanHardwareTotals(layout.plan).nodes.plan))).toEqual([nodeCount]);
-      expect(formatNumber(planned.totals.nodes.plan)).toBe(nodeCount);
-      return planned.bill.some(({instances}) => instances !== undefined);
+  const pickAnswer = ({summary, bom, purchases}: library.PlanFile) => ({summary, bom, purchases});
+
+  test("give a fleet the same gate result as flags, a list, a file or a link", async () => {
+    const property = fc.property(simpleFleets, async ({clusters, workers, ...settings}) => {
+      const machines = clusters * (3 + workers);
+      const scenario: ScenarioInput = {clusters, machines, ...settings};
+      const files = {
+        "fleet.csv": `Name,Clusters,Control plane nodes per cluster,Workers per cluster\nAll,${clusters},3,${workers}`,
+        "fleet.json": JSON.stringify(scenario)
+      };
+      const run = async (source: string) => {
+        const gate = `--fail-on hard,cost>${COST_LIMIT_USD} --today ${today} --format json`;
+        const {output, over} = await commandLine(`plan ${source} ${gate}`, files);
+        return {...pickAnswer(JSON.parse(output)), over};
+      };
+
+      const flags = `--provider ${settings.provider} --management-clusters ${settings.managementClusters}`;
+      const {over, ...expected} = await run(`--clusters ${clusters} --machines ${machines} ${flags}`);
+      const link = `https://example.com/${formatScenarioQuery(scenario, tables)}`;
+      for (const source of [`fleet.csv ${flags}`, "fleet.json", `--scenario ${link}`])
+        expect(await run(source), source).toEqual({...expected, over});
+
+      const planned = library.plan(scenario, {today});
+      expect(JSON.parse(JSON.stringify(pickAnswer(planned)))).toEqual(expected);
+      expect(over !== "").toBe(!planned.summary.feasible || planned.summary.amortizedMonthlyUsd > COST_LIMIT_USD);
     });
-    expect(withPods.length).toBeGreaterThan(0);
+    await fc.assert(property, {numRuns: tries(40, 5), endOnFailure: true});
   });
 
-  test("shows the same totals and cost as planBom() for the selected layout in the layout comparison", () => {
-    for (const {input} of scenarioPresets) {
-      const planned = planBom(input, books.onprem).ordered;
-      const {totals, cost} = planAllLayouts(input, books.onprem).find(({isCurrent}) => isCurrent)?.plan ?? {};
-      expect([totals, cost?.month]).toEqual([planned.totals, planned.cost?.month]);
-    }
+  test("fail the gate for a fleet that outgrows its one management cluster before the next order", async () => {
+    const command = "plan --clusters 3000 --provider vsphere --management-clusters 1 --fail-on hard";
+    expect((await commandLine(command)).over).toMatch(/^check failed/);
+    expect((await commandLine(`${command} --sized-for today`)).over).toBe("");
+  });
+});
+
+describe("the analyses", async () => {
+  const presets = scenarioPresets.flatMap(({input}) => priceBookIds.map((priceBook) => ({...input, priceBook})));
+  const drawn = await drawScenarios(tries(60), SEED);
+
+  test.each([...sampleCases(presets), ...drawn])("repeat the figures for today's fleet: %j", (input) => {
+    expectAgreement(readTodaysPlan(input), "today's fleet");
   });
 
-  test("states the same cost, hardware and blast radius in text reports as in the plan", () => {
-    for (const {input} of scenarioPresets) {
-      const catalog = books.aws;
-      const bomPlan = planBom({...input, priceBook: "aws"}, catalog);
-      const planned = bomPlan.ordered;
-      const usd = formatUsd(planned.cost?.eachMonth.plan ?? Number.NaN);
-      const {outlook} = measureColumn(forecastGrowth({...input, priceBook: "aws"}, catalog, TODAY), "");
-      const unwrapped = formatPlanReport(bomPlan, catalog).replaceAll("\n", " ");
-      expect(describePlanCost(planned, catalog)).toContain(`${usd}/month`);
-      expect(unwrapped).toContain(`${usd}/month`);
-      expect(unwrapped).toContain(describeManagementClusterCount(bomPlan));
-      expect(unwrapped).toMatch(new RegExp(`First order +${planned.provisioned?.totals.instances.plan} `));
-      expect(formatPlanHeadline(bomPlan, catalog)).toContain(
-        formatNumber(planned.provisioned?.orders[0]?.count.plan ?? Number.NaN)
+  const ordered = [
+    withServices,
+    ...sampleCases(scenarioPresets).map(({input}) => input),
+    ...drawn.slice(0, tries(40, 4))
+  ];
+  test.each(ordered)("repeat the figures of the first order: %j", (input) => {
+    expectAgreement(readFirstOrder(input), "the first order");
+  });
+
+  const steady = scenarioPresets.flatMap(({input}) =>
+    [false, true].map(
+      (centraliseMetrics): ScenarioInput => ({
+        ...input,
+        priceBook: "aws",
+        growthPercent: 0,
+        horizon: 1,
+        centraliseMetrics
+      })
+    )
+  );
+  test.each(sampleCases(steady))("write the same figures in their reports: %j", (input) => {
+    expectAgreement(readReports(input), "the reports");
+  });
+});
+
+/** The date on which the CLI runs in tests. */
+const TODAY = "2026-11-22";
+
+const forecast = (input: ScenarioInput): GrowthForecast => forecastGrowth(input, getCatalog(input), TODAY);
+const approve = (input: ScenarioInput): ScenarioInput => ({...input, ...approvePlan(forecast(input))});
+const grow = (input: ScenarioInput, factor: number): ScenarioInput => ({
+  ...input,
+  clusters: Math.round(factor * (input.clusters ?? 0)),
+  machines: Math.round(factor * (input.machines ?? 0))
+});
+
+const twoRegions = ["dc1", "eu-central-1"].map((name) => ({name, share: 0.5}));
+const ownNodes = {controlPlanes: 3, controlPlaneVcpu: 4, controlPlaneGiB: 16, workers: 4, workerVcpu: 8, workerGiB: 32};
+
+const kinds: Record<string, (input: ScenarioInput) => ScenarioInput> = {
+  new: (input) => input,
+  "new servers": (input) => ({...input, provider: "vsphere", hosts: "new"}),
+  approved: approve,
+  "approved and outgrown": (input) => grow(approve({...input, provider: "vsphere", hosts: "new"}), 1.6),
+  "owned hosts": (input) => ({...input, provider: "nutanix", ownHosts: {hosts: 4, cores: 32, memoryGiB: 256}}),
+  "owned nodes": ({regions: _, environments: __, ...input}) => ({...input, ownNodes}),
+  locked: (input) => ({...approve(input), lockHardware: true}),
+  hybrid: (input) => ({...input, provider: "vsphere", regions: twoRegions, regionProviders: ["eu-central-1:aws"]}),
+  shrinking: (input) => ({...input, growthPercent: -20}),
+  guide: (input) => ({...input, basis: "guide"})
+};
+
+const fleets = await fc.sample(
+  realisticFleet.filter(({clusters}) => clusters >= 10 && clusters <= 2_500),
+  {numRuns: tries(24) * Object.keys(kinds).length, seed: 109 + SEED}
+);
+const bomCases = fleets.map((fleet, index) => {
+  const [kind, apply] = Object.entries(kinds)[index % Object.keys(kinds).length] ?? [];
+  const input: ScenarioInput = {...toScenario(fleet), start: "2026-12-01", sizedFor: "first-order"};
+  return [kind, input, () => apply?.(input) ?? input] as const;
+});
+
+const run = (line: string, input: ScenarioInput): Promise<string> =>
+  commandOutput(`${line} --scenario fleet.json`, {"fleet.json": JSON.stringify(input)});
+
+const describeNodes = ({quantity, vcpu, memoryGiB}: Pick<BomLine, "quantity" | "vcpu" | "memoryGiB">): string =>
+  `${quantity} × ${vcpu} vCPU, ${memoryGiB} GiB`;
+
+/** Returns the codes of a design's violations under a month's fleet. */
+function listViolations({design, scenario}: Plan, month: number, {months, catalog}: GrowthForecast): string[] {
+  const fleet = withFleetSize(scenario, months[month]?.fleet ?? scenario);
+  const {limits, pools} = evaluateFleet(design, fleet, catalog).violations;
+  return [
+    ...limits.map((violation) => ("limit" in violation ? violation.limit : violation.code)),
+    // An automatic disk is enlarged in place.
+    ...pools.flatMap(({lineId, resource}) => (resource === "storageGB" ? [] : `${lineId} ${resource}`))
+  ];
+}
+
+describe.each(bomCases)("the views of a %s plan: %j", (_kind, _fleet, getInput) => {
+  const input = getInput();
+  const catalog = getCatalog(input);
+  const shown = planBom(input, catalog);
+  const {lines} = buildBom(shown.ordered);
+  const nodes = lines.filter(({quantity}) => quantity > 0);
+  const ahead = forecast(input);
+
+  test("the CSV file has the nodes on screen", async () => {
+    const rows = csvParse((await run("bom --format csv", input)).slice(1)).filter((row) => Number(row.Quantity) > 0);
+    const inFile = rows.map((row) =>
+      describeNodes({
+        quantity: Number(row.Quantity),
+        vcpu: Number(row["vCPU each"]),
+        memoryGiB: Number(row["RAM each (GiB)"])
+      })
+    );
+    expect(inFile.sort()).toEqual(nodes.map(describeNodes).sort());
+  });
+
+  test("the first period on Orders has the same nodes, servers and monthly cost", () => {
+    const {rows, periods} = buildOrderTable(ahead);
+    const held = rows.flatMap(({product: {role, size, kind}, held: [quantity = 0]}) =>
+      role && size && quantity ? {role, quantity, vcpu: size.vcpu, isOwned: kind === "node"} : []
+    );
+    // A running node is priced as the cheapest instance that holds it, which can be larger.
+    const owned = held.flatMap(({role, isOwned}) => (isOwned ? role : []));
+    const tally = (items: readonly Pick<BomLine, "role" | "quantity" | "vcpu">[]) =>
+      rollup(
+        items.filter(({vcpu}) => vcpu > 0),
+        (same) => sum(same, ({role, quantity, vcpu}) => quantity * (role && owned.includes(role) ? 1 : vcpu)),
+        ({role}) => role
       );
-      const {unmanaged} = analyzeZoneClusterAndRegionOutages(planned, catalog).rows[1] ?? {};
-      expect(outlook?.clusterFailure.unmanaged).toBe(unmanaged?.clusters);
+    expect(tally(held)).toEqual(tally(nodes));
+
+    const servers = sum(rows, ({product, held}) => (product.name === "Server" ? held[0] : 0));
+    expect(servers).toBe(getPurchasedServerCount(shown.ordered.provisioned)?.plan ?? 0);
+    expect(periods[0]?.monthly).toBeCloseTo(
+      sum(lines, ({monthly}) => monthly),
+      0
+    );
+  });
+
+  test("the quote asks for what Orders buys now", () => {
+    const quoted = buildQuoteRequestRows(ahead, operations.orders).filter(({list}) => list === "order");
+    const due = ahead.orders.filter(({month, quantity}) => month === 0 && quantity > 0);
+    const countQuoted = (isItem: (row: PurchaseOrderRow) => boolean) =>
+      sum(quoted.filter(isItem), (row) => row.quantity);
+    const countDue = (...kinds: string[]) => sum(due, ({kind, quantity}) => (kinds.includes(kind) ? quantity : 0));
+
+    expect(countQuoted(({item}) => item === "Server" || item === "Host")).toBe(countDue("server"));
+    // VMs on new servers are not bought.
+    const machines = countDue("instance", "node") + (shown.ordered.scenario.hosts === "new" ? 0 : countDue("vm"));
+    expect(countQuoted(({unit}) => unit === "machines")).toBe(machines);
+  });
+
+  test("the generated node pools are BOM lines, and their link opens the user's fleet", async () => {
+    const {files, managementCluster} = JSON.parse(await run("config --only sizing --format json", input));
+    const texts: string = files.map(({text}: {text: string}) => text).join("\n");
+    const pools = [...texts.matchAll(/^\| ([\w-]+) \| (\d+) nodes? \(([\d.]+) vCPU and ([\d.]+) GiB/gm)];
+    expect(pools.length).toBeGreaterThan(0);
+    for (const [, role, quantity, vcpu, memoryGiB] of pools) {
+      const inBom = nodes.filter(
+        (line) => line.role === role && [managementCluster, ""].includes(line.managementCluster)
+      );
+      expect(inBom.map(describeNodes)).toContain(`${quantity} × ${vcpu} vCPU, ${memoryGiB} GiB`);
     }
+
+    const [, link = ""] = /machines?: configuration(\S+)/.exec(texts) ?? [];
+    const {query = ""} = parseAddress(new URL(link, "http://localhost"));
+    const {input: linked} = parseScenarioQuery(query, catalog);
+    expect(linked.clusters).toBe(input.clusters);
+  });
+
+  test("the hardware passes evaluation until its runway ends", () => {
+    const runway = getBomRunway(ahead).shortages[0]?.month ?? ahead.months.length;
+    // The runway is that of the user's hosts or nodes, and each period resizes the automatic pools on or beside them.
+    const isFlexible = runsOnKnownHosts(ahead.current) || hasOwnedPools(ahead.current);
+    const end = isFlexible ? Math.min(runway, ahead.periods[0].end) : runway;
+    const unavoidable = listViolations(ahead.current, 0, ahead);
+    for (const month of range(end))
+      expect(unavoidable).toEqual(expect.arrayContaining(listViolations(shown.ordered, month, ahead)));
+
+    const ownedRoles = listClusters(shown.ordered.design).flatMap(({pools}) =>
+      pools.filter(isOwnedPool).map(({role}) => role)
+    );
+    const later = range(end, runway).flatMap((month) => listViolations(shown.ordered, month, ahead));
+    const ofOwnedPools = later.filter((violation) => ownedRoles.some((role) => violation.startsWith(role)));
+    expect(unavoidable).toEqual(expect.arrayContaining(ofOwnedPools));
   });
 });

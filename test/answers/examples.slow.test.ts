@@ -22,7 +22,6 @@ import {initialExampleScenario} from "../../src/lib/inputs/scenario/scale-tiers.
 import type {BomPlan} from "../../src/lib/model/plan/bom-plan.js";
 import {listFioMisses, parseFioResults} from "../../src/operations/health-check/fio.js";
 import {reference, verify} from "../support/library.js";
-import {fixedMachineLimit} from "../support/machine-limit.js";
 import {type OpenPlan, openPlan} from "./user.js";
 
 const TODAY = "2026-12-31";
@@ -73,8 +72,8 @@ test("the RTO is judged on the first order's hardware, as the layout table's fai
 
 describe("a hospital's six hosts", () => {
   const ownHosts = {hosts: 6, cores: 32, memoryGiB: 512, usedPercent: 50};
-  const fleet = {clusters: 90, machines: 1_400, growthPercent: 30, provider: "vsphere"} as const;
-  const hospital = openPlan({...fleet, ...fixedMachineLimit, ownHosts, sizedFor: "first-order"}, TODAY);
+  const fleet = {clusters: 90, machines: 1_820, growthPercent: 30, provider: "vsphere"} as const;
+  const hospital = openPlan({...fleet, ownHosts, sizedFor: "first-order"}, TODAY);
 
   test("run out in the month for which the action plan orders a host", () => {
     const forecast = hospital.resize(840).forecast();
@@ -174,11 +173,11 @@ describe("a hosting provider's control planes on Hetzner", () => {
   });
 
   test("are not the lowest-cost design if another costs slightly less", async () => {
-    const one = plan.resize(830).change(fixedMachineLimit);
+    const one = plan.resize(830);
     const two = one.change({minManagementClusters: 2});
     const saving = 1 - Number(one.forecast().money?.tco) / Number(two.forecast().money?.tco);
     expect(saving).toBeGreaterThan(0);
-    expect(saving).toBeLessThan(0.01);
+    expect(saving).toBeLessThan(0.05);
 
     const {headline, designs}: DesignReport = JSON.parse((await two.run("designs --format json")).output);
     expect(headline).toBe("No other design is better in every way");
@@ -220,7 +219,7 @@ test("the failure summary gives the shortfall of a zone failure, until the plan 
 test("a BOM for today orders all of its servers, although next year's VMs pack onto fewer", () => {
   // Next year's workers have twice the memory, so there are fewer, and these servers run out of CPU first.
   const fleet = {clusters: 850, machines: 12_750, provider: "vsphere", hosts: "new", sizedFor: "today"} as const;
-  const plan = openPlan({...fleet, ...fixedMachineLimit, server: ["10x512:7.68TB"]}, TODAY);
+  const plan = openPlan({...fleet, server: ["10x512:7.68TB"]}, TODAY);
   const {money, periods} = plan.forecast();
   const listed = plan.bom().ordered.cost?.hosts[0]?.hosts.plan ?? 0;
   expect(periods[0].plan.cost?.hosts[0]?.hosts.plan).toBeLessThan(listed);

@@ -7,7 +7,6 @@ import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {getServerModel} from "../../src/lib/model/plan/hardware.js";
 import {describeClusterCountReason} from "../../src/lib/notices/summary.js";
 import {catalog} from "../support/library.js";
-import {LIGHT_NKP} from "../support/nkp.js";
 import {referenceCases, saasPlan} from "./cases.js";
 import {type OpenPlan, openPlan} from "./user.js";
 
@@ -15,13 +14,14 @@ import {type OpenPlan, openPlan} from "./user.js";
 // With a license price of 0, servers are chosen by the TCO that is shown.
 const {input: telco, today} = referenceCases.telco();
 const overrides = {
-  ...LIGHT_NKP.overrides,
+  "rule/node-pods": 110,
   "rule/alert-metrics": 0,
   "limit/nkp-clusters": 3_619,
   "writes/nkp/writesPerSecond": 0,
   "writes/nkp/writesPerClusterHour": 0
 };
-const input = {...telco, ...LIGHT_NKP, overrides, prices: {...telco.prices, "onprem/licence-usd-per-core": 0}};
+const platform = {components: {"nkp-ceph": 0, "nkp-observer": 0}, tenants: {nkp: 0}};
+const input = {...telco, ...platform, overrides, prices: {...telco.prices, "onprem/licence-usd-per-core": 0}};
 const baseline = openPlan(input, today);
 const change = (changes: ScenarioInput) => openPlan(new ScenarioStore(catalog, input).preview(changes) ?? {}, today);
 const getTco = (plan: OpenPlan) => Math.round(Number(plan.forecast().money?.tco));

@@ -12,7 +12,6 @@ import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {addDays} from "../../src/lib/model/base/forecast-dates.js";
 import {getCatalog, realisticFleet, toScenario} from "../sizing-properties/fleets.js";
 import {commandLine, commandOutput} from "../support/cli-files.js";
-import {fixedMachineLimit} from "../support/machine-limit.js";
 import {tries} from "../support/tries.js";
 
 const APPROVED_ON = "2026-12-31";
@@ -20,9 +19,8 @@ const APPROVED_ON = "2026-12-31";
 describe("600 clusters on existing hosts, growing 20% a year", async () => {
   // The first period ends on January 1, 2028, and the lead time is three months.
   const fleet = {clusters: 600, machinesPerCluster: 20, provider: "vsphere", regions: 2, growthPercent: 20};
-  // These values keep the capacity at 804 clusters.
-  const overrides = {...fixedMachineLimit.overrides, "constant/cabpk-older-cache": 1};
-  const scenario = {"fleet.json": JSON.stringify({...fleet, overrides, sizedFor: "first-order"})};
+  // Its first order has a capacity of 788 clusters.
+  const scenario = {"fleet.json": JSON.stringify({...fleet, sizedFor: "first-order"})};
   const approved = await commandOutput(`plan --scenario fleet.json --today ${APPROVED_ON}`, scenario);
   const run = (command: string, clusters: number, today: string, file = approved) =>
     commandLine(`${command} --approved approved.json --clusters ${clusters} --today ${today} --fail-on hard`, {
@@ -34,15 +32,15 @@ describe("600 clusters on existing hosts, growing 20% a year", async () => {
   const COMPARE = "compare fleet.json fleet.json --format markdown";
 
   test.each([
-    ["2027-08-15", 672, "84%", "due by October 1, 2027", "pass", "pass"],
-    ["2027-09-15", 683, "85%", "due by October 1, 2027", "warn", "warn"],
-    ["2027-10-01", 688, "86%", "due by October 1, 2027", "warn", "fail"],
-    ["2027-10-15", 693, "86%", "overdue since October 1, 2027", "warn", "fail"],
-    ["2027-12-15", 714, "89%", "overdue", "warn", "fail"],
-    ["2028-08-08", 804, "100%", "overdue", "warn", "fail"],
-    ["2028-08-11", 805, "101%", "overdue", "fail", "fail"]
+    ["2027-08-15", 672, "85%", "due by October 1, 2027", "pass", "pass"],
+    ["2027-09-15", 683, "87%", "due by October 1, 2027", "warn", "warn"],
+    ["2027-10-01", 688, "87%", "due by October 1, 2027", "warn", "fail"],
+    ["2027-10-15", 693, "88%", "overdue since October 1, 2027", "warn", "fail"],
+    ["2027-12-15", 714, "91%", "overdue", "warn", "fail"],
+    ["2028-06-28", 788, "100%", "overdue", "warn", "fail"],
+    ["2028-07-01", 789, "101%", "overdue", "fail", "fail"]
   ])("on %s, %i clusters use %s, and the order is %s", async (today, clusters, share, deadline, ofPlan, ofOthers) => {
-    const status = `Approved capacity: ${share} in use (${clusters} of 804 clusters). Next order: ${deadline}.`;
+    const status = `Approved capacity: ${share} in use (${clusters} of 788 clusters). Next order: ${deadline}.`;
     for (const [command, expected] of [
       [PLAN, ofPlan],
       [GROW, ofOthers],
@@ -53,13 +51,13 @@ describe("600 clusters on existing hosts, growing 20% a year", async () => {
       expect(over ? "fail" : warns ? "warn" : "pass", command).toBe(expected);
       expect(output).toMatch(new RegExp(`^(?:### Headroom\\s+\\*\\*)?Check ${over ? "failed" : "passed"}`));
       expect(output.replaceAll("\n", " ")).toContain(status);
-      expect(over.includes("too small")).toBe(clusters > 804);
+      expect(over.includes("too small")).toBe(clusters > 788);
     }
   });
 
   test("opens the comparison table with the same status", async () => {
     const {output} = await run("compare fleet.json fleet.json --format table", 672, "2027-08-15");
-    expect(output).toMatch(/^Check passed. Approved capacity: 84% in use/);
+    expect(output).toMatch(/^Check passed. Approved capacity: 85% in use/);
   });
 
   test("keeps failing if growth slows after the deadline, until the plan is approved again", async () => {

@@ -2,6 +2,7 @@ import {execFileSync} from "node:child_process";
 import {csvParse} from "d3-dsv";
 import {describe, expect, test} from "vitest";
 import {commandOutput} from "../support/cli-files.js";
+import {sampleCases} from "../support/tries.js";
 
 /** Splits a command line into arguments with a real shell. */
 const splitInShell = (line: string) =>
@@ -16,11 +17,13 @@ const readJson = async (line: string) => JSON.parse(await run(`${line} --format 
 const findFlags = (text: string) =>
   text.match(/(?<=^|[ (])--[a-z](?:\\\n|[^\n)])*?(?=\)|\.?$|\. )/gm) ?? ([] as string[]);
 
-describe.each([
-  "--provider vsphere --clusters 200 --centralize-metrics true --horizon 6",
-  "--provider aws --clusters 300 --centralize-metrics true --commitment 1yr --set input/scrapeSeconds=15 --budget 900 --horizon 3",
-  "--clusters 300 --regions us,eu --layout single --management-clusters 1 --failover-reserve none --management-topology compact --survive region --rto-minutes 1 --max-blast-radius 25% --horizon 3"
-])("after %s", (fleet) => {
+describe.each(
+  sampleCases([
+    "--provider vsphere --clusters 200 --centralize-metrics true --horizon 6",
+    "--provider aws --clusters 300 --centralize-metrics true --commitment 1yr --set input/scrapeSeconds=15 --budget 900 --horizon 3",
+    "--clusters 300 --regions us,eu --layout single --management-clusters 1 --failover-reserve none --management-topology compact --survive region --rto-minutes 1 --max-blast-radius 25% --horizon 3"
+  ])
+)("after %s", (fleet) => {
   test("the flags of every design, saving and relaxation reproduce its TCO", async () => {
     const {designs, savings, relaxations, withinBudget} = await readJson(`designs ${fleet}`);
     const rows: {flags: string; tco: number}[] = [...designs, ...relaxations, ...savings, withinBudget ?? []].flat();

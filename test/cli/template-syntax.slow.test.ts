@@ -4,6 +4,7 @@ import {describe, expect, test} from "vitest";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {referenceCases, riskyCases} from "../answers/cases.js";
 import {openPlan} from "../answers/user.js";
+import {sampleCases} from "../support/tries.js";
 
 /** Matches a placeholder, a bar between alternatives, or a square bracket. */
 const TEMPLATE_SYNTAX = /.{0,40}(?:\{\w+[ }]|\S\||\|\S|[[\]]).{0,40}/g;
@@ -34,7 +35,7 @@ test("the pattern finds a template that was rendered in part", () => {
     expect(text.match(TEMPLATE_SYNTAX), text).not.toBeNull();
 });
 
-describe.each(Object.entries(cases))("the %s", (_, draw) => {
+describe.each(sampleCases(Object.entries(cases)))("the %s", (_, draw) => {
   const open = () => {
     const {input, today} = draw();
     return openPlan(input, today);

@@ -7,6 +7,7 @@ import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {designs, regions as listRegions, plan, sweep} from "../../src/library.js";
 import {logUniformReal} from "../support/distributions.js";
 import {getMeasuredMs, sites} from "../support/places.js";
+import {tries} from "../support/tries.js";
 
 const MAX_MS = 200;
 /** No estimate between these sites is further from its measurement. Entered round trips are exact. */
@@ -97,7 +98,7 @@ const scale = (fleet: Fleet, factor: number): Fleet => ({
 });
 
 const check = async (property: (fleet: Fleet) => void, numRuns = 30, drawn = fleets) =>
-  await fc.assert(fc.property(drawn, property), {numRuns, endOnFailure: true});
+  await fc.assert(fc.property(drawn, property), {numRuns: tries(numRuns, numRuns), endOnFailure: true});
 
 describe("a fleet in real places", () => {
   test("keeps its regions in order, has a hub at its home, and is managed from the nearest hubs", async () => {

@@ -20,8 +20,10 @@ import {
   parseScenarioQuery,
   type ScenarioWithAlternatives
 } from "../../src/lib/inputs/scenario/link.js";
+import {omitResult} from "../../src/lib/inputs/scenario/saved-result.js";
+import {completeScenario} from "../../src/lib/inputs/scenario/scenario.js";
 import {listRegionsAcrossEnvironments} from "../../src/lib/model/placement/placement.js";
-import {type Plan, plan} from "../../src/lib/model/plan/plan.js";
+import {plan} from "../../src/lib/model/plan/plan.js";
 import {prepareScenario} from "../../src/lib/model/plan/prepare.js";
 import {openSavedPlan} from "../../src/lib/model/plan/saved-counts.js";
 import {getCatalog} from "../sizing-properties/fleets.js";
@@ -31,6 +33,7 @@ import {inCities, locate} from "../support/places.js";
 import {reopenPlanJson} from "../support/plan-json.js";
 import {readLines, readRecords} from "../support/released.js";
 import {openParsed, SAVED_ON, withRecord} from "../support/saved-plans.js";
+import {sampleCases} from "../support/tries.js";
 
 /** A region's name, management clusters, hub and workload clusters. */
 type Region = readonly [string, number, string, number];
@@ -49,8 +52,8 @@ interface Saved {
 
 const TODAY = "2027-01-04";
 const files = {read: (file: string) => readFileSync(`test/fixtures/${file}`, "utf8"), today: TODAY};
-const readPlans = (release: string): Saved[] => readRecords(`saved-${release}`);
-const plans = readPlans("0.10.0");
+const readPlans = (release: string, kind = "saved"): Saved[] => readRecords(`${kind}-${release}`);
+const plans = sampleCases(readPlans("0.10.0"));
 
 /** Flags alone describe a new plan. These ones restore the placement and the limit on Machines of release 0.10.0. */
 const FORMER_FLAGS = "--placement balanced --set tested/machine=20000";
@@ -132,7 +135,9 @@ describe("a plan from release 0.10.0", () => {
   });
 });
 
-const laterPlans = ["0.11.0", "0.12.0"].flatMap((release) => readPlans(release).map((saved) => ({release, ...saved})));
+const laterPlans = ["0.11.0", "0.12.0", "1.0.0"].flatMap((release) =>
+  readPlans(release).map((saved) => ({release, ...saved}))
+);
 
 describe.each(laterPlans)("a plan from release $release: $flags", (saved) => {
   test("keeps its hubs and assignments as a link, a file or a plan's scenario", () => {
@@ -148,8 +153,33 @@ describe.each(laterPlans)("a plan from release $release: $flags", (saved) => {
   });
 });
 
-describe.each(readPlans("0.12.0").filter(({flags}) => flags.startsWith("fleets/")))(
-  "an imported plan from release 0.12.0: $flags",
+describe("a plan from release 1.0.0", () => {
+  const reapproved = readPlans("1.0.0", "reapproved");
+
+  test.each(reapproved)("keeps its hubs after a second approval: $flags", ({link, file, regions}) => {
+    for (const parsed of [parseScenarioQuery(link, catalog), parse(file)])
+      for (const today of ["2027-07-09", "2028-07-09"]) expect(listRegions(parsed, today)).toEqual(regions);
+  });
+
+  const approvals = [...readPlans("1.0.0").map(({flags, approved = {}}) => ({flags, file: approved})), ...reapproved];
+
+  test.each(approvals)("keeps its approval as a file and as a link: $flags", ({file}) => {
+    const {approved} = file as ScenarioInput;
+    expect(approved?.date).toMatch(/^2027-/);
+    for (const {input} of [parse(file), toLink(parse(file).input)]) expect(input.approved).toEqual(approved);
+  });
+
+  test.each(readPlans("1.0.0"))("keeps its settings as a link and as a file: $flags", ({link, file, scenario = {}}) => {
+    // The scenario of a plan has no start month.
+    const read = ({input}: ScenarioWithAlternatives) =>
+      completeScenario({...omitResult(input), start: "auto"}, catalog);
+    const expected = read(parse(scenario));
+    for (const parsed of [parseScenarioQuery(link, catalog), parse(file)]) expect(read(parsed)).toEqual(expected);
+  });
+});
+
+describe.each(laterPlans.filter(({release, flags}) => release !== "0.11.0" && flags.startsWith("fleets/")))(
+  "an imported plan from release $release: $flags",
   (saved) => {
     test.each([TODAY, "2028-01-04"])("keeps its hubs and assignments after a reimport on %s", async (today) => {
       const list = files.read(saved.flags.split(" ")[0] ?? "");
@@ -169,40 +199,26 @@ describe.each(readPlans("0.12.0").filter(({flags}) => flags.startsWith("fleets/"
   }
 );
 
-describe("plan JSON from release 0.12.0", () => {
-  // Corrected results apply to stored plans. These are the nodes, vCPU and GiB that they add to each file.
-  const corrections = [
-    {"--scenario": [0, 0, 0], "--approved": [0, 0, 0]},
-    // The standard alerts add Observability nodes of 8 × 64, and standby controllers add workers of 8 × 64 and 8 × 32.
-    // A proposal chooses its servers again, and 7 of 48 cores now cost less than those of 24. An approval keeps its 13.
-    {"--scenario": [4, 4 * 8, 3 * 64 + 32], "--approved": [3, 3 * 8, 3 * 64], proposedServers: 7},
-    // After a failover, NKP's own load doubles six control plane nodes of 4 × 16.
-    {"--scenario": [0, 6 * 4, 6 * 16], "--approved": [0, 6 * 4, 6 * 16]}
-  ];
+describe.each(["0.12.0", "1.0.0"])("plan JSON from release %s", (release) => {
+  test.each([...readLines(`plans-${release}`).entries()])(
+    "opens with its fleet and its counts: file %i",
+    async (_, text) => {
+      const stored = JSON.parse(text);
+      const {clusters, managementClusters, servers} = stored.summary;
+      const regions: readonly {name: string; managementClusters: number}[] =
+        stored.regions ?? stored.management.regions;
 
-  test.each(readLines("plans-0.12.0").map((text, index) => ({text, index})))(
-    "opens with its management clusters and its corrected hardware: file $index",
-    async ({text, index}) => {
-      type Summary = Record<"managementClusters" | "nodes" | "vcpu" | "memoryGiB" | "servers", number>;
-      const {management, summary}: {management: Plan["management"]; summary: Summary} = JSON.parse(text);
-      const {managementClusters, nodes, vcpu, memoryGiB, servers} = summary;
-      expect(listRegions(parseScenarioFile(text, catalog)).map(([name, count]) => [name, count])).toEqual(
-        listRegionsAcrossEnvironments(management).map((region) => [region.name, region.managementClusters])
-      );
-
-      for (const flag of ["--scenario", "--approved"] as const) {
+      for (const flag of ["--scenario", "--approved"]) {
         const {output} = await commandLine(
           `plan ${flag} plan.json --format json`,
           {"plan.json": text},
-          {today: "2027-01-05"}
+          {today: stored.date}
         );
-        const [moreNodes = 0, moreVcpu = 0, moreGiB = 0] = corrections[index]?.[flag] ?? [];
-        expect(JSON.parse(output).summary, flag).toMatchObject({
-          managementClusters,
-          nodes: nodes + moreNodes,
-          vcpu: vcpu + moreVcpu,
-          memoryGiB: memoryGiB + moreGiB,
-          servers: (flag === "--scenario" && corrections[index]?.proposedServers) || servers
+        expect(JSON.parse(output), flag).toMatchObject({
+          // A proposal chooses its servers again, and an approval keeps them.
+          summary: {managementClusters, ...(clusters && {clusters}), ...(flag === "--approved" && {servers})},
+          scenario: {clusters: stored.scenario.clusters, machines: stored.scenario.machines},
+          regions: regions.map(({name, managementClusters}) => ({name, managementClusters}))
         });
       }
     }

@@ -9,6 +9,7 @@ import {
 } from "../../src/lib/inputs/scenario/parse.js";
 import {parseClusterList} from "../support/cluster-list.js";
 import {operations} from "../support/library.js";
+import {tries} from "../support/tries.js";
 
 describe("cluster list import", () => {
   test("skips decommissioned clusters, and names them", () => {
@@ -125,7 +126,7 @@ describe("cluster list import", () => {
           totals(rows)
         );
       }),
-      {numRuns: 60, endOnFailure: true}
+      {numRuns: tries(240), endOnFailure: true}
     );
   });
 });

@@ -6,6 +6,7 @@ import {expect, test} from "vitest";
 import {parseClusterList} from "../support/cluster-list.js";
 import {summarizeFleet} from "../support/fleet-lists.js";
 import {operations} from "../support/library.js";
+import {tries} from "../support/tries.js";
 
 interface Group {
   readonly site: string;
@@ -118,6 +119,6 @@ test.each(Object.entries(shapes))("a fleet is read back from a list of %s", asyn
         regions: Object.fromEntries(bySite(fleet).map(([site, local]) => [site, countClusters(local)]))
       });
     }),
-    {numRuns: 25}
+    {numRuns: tries(100)}
   );
 });

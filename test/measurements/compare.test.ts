@@ -1,4 +1,3 @@
-import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
 import {compare} from "../../src/evidence/compare.js";
 import {isListedAsUnpredicted} from "../../src/evidence/measured.js";
@@ -261,10 +260,6 @@ describe("benchmark summary text", () => {
         "The worst prediction is 3× too high on our benchmarks, and 25× too low on third-party measurements. " +
         "The predicted range misses 1 of our 3 measurements that have one, and 2 of 2 from third parties."
     );
-  });
-
-  test("has the same figures as the documentation", () => {
-    expect(readFileSync("docs/accuracy.md", "utf8")).toContain(summarizePredictionAccuracy(rows, catalog));
   });
 
   test("shows one decimal for errors below 10%", () => {

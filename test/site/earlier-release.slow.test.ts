@@ -5,6 +5,7 @@ import {inflateRawSync} from "node:zlib";
 import {describe, expect, inject, test} from "vitest";
 import {formatUsd} from "../../src/lib/common/text/format.js";
 import {EARLIER_RELEASE_NOTICE} from "../../src/lib/inputs/scenario/earlier-release.js";
+import {sampleCases} from "../support/tries.js";
 import {chooseFromFileMenu, expandSections, readClusters, readText, settingsInAddress, visit} from "./browser.js";
 import {reload} from "./page-load.js";
 import {openOptionsDialog, readOptions, useColumn} from "./sheet.js";
@@ -39,8 +40,8 @@ interface RecordedBrowser {
 
 // In each recording, the user imported a price book, completed every checklist step for 350 clusters, saved 700 clusters
 // for comparison, and shared a memo for 175 clusters.
-const releases = ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.11.0", "0.12.0"];
-describe.each(releases)("a browser that used release %s", (release) => {
+const releases = ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.11.0", "0.12.0", "1.0.0"];
+describe.each(sampleCases(releases))("a browser that used release %s", (release) => {
   const {link, storage}: RecordedBrowser = JSON.parse(readFileSync(`test/released/site/${release}.json`, "utf8"));
   // A long link is compressed into the fragment.
   const [address = "", state] = link.split("#state=");
@@ -66,7 +67,8 @@ describe.each(releases)("a browser that used release %s", (release) => {
     const others = (await readOptions(page)).filter(({isSelected}) => !isSelected);
     const sizes = [];
     for (const {name, heading, tco} of others) {
-      expect(heading).toContain("Has its own fleet");
+      // Since 1.0.0, the baseline's option has the shared fleet.
+      if (release < "1" || name === "Doubled") expect(heading).toContain("Has its own fleet");
       await useColumn(page, name);
       await expect.poll(() => readText(page, ".key-figures"), slow).toContain(tco);
       sizes.push(await readClusters(page));

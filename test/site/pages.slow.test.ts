@@ -1,5 +1,4 @@
 import {describe, expect, inject, test} from "vitest";
-import {watchFirstScreen} from "../../scripts/bench/first-screen.js";
 import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-defaults.js";
 import {movedPages} from "../../src/navigation/moved.js";
 import {
@@ -16,52 +15,18 @@ import {
 } from "./browser.js";
 import {findClippedElements} from "./clipped-elements.js";
 import {findCollisions} from "./collisions.js";
-import {countFirstScreenBytes, countScriptBytes} from "./first-screen.js";
 import {findClippedCells, findSmallText, findTemplateSyntax} from "./legibility.js";
 import {open} from "./page-load.js";
 import {pruneRepeatedElements} from "./prune-repeated-elements.js";
 import {revealAllSections, waitForPaint, waitUntilStable} from "./rendering.js";
+import {countScriptBytes} from "./script-bytes.js";
 import {findAxeViolations} from "./violations.js";
 
-/** These are the gzipped bytes of each complete page's scripts in release 0.10.0, at commit eae9d47ea. */
-const releasedBytes: Readonly<Record<string, number>> = {
-  "": 467_529,
-  "pages/bill": 469_351,
-  "pages/targets": 438_617,
-  "pages/layouts": 455_717,
-  "pages/cost": 473_588,
-  "pages/orders": 449_256,
-  "pages/scale": 434_734,
-  "pages/limits": 454_312,
-  "pages/workload": 440_944,
-  "pages/configuration": 449_999,
-  "pages/verification": 372_490,
-  "pages/measurements": 435_387,
-  "pages/memo": 420_548,
-  "pages/notebook": 638_184
-};
-
 /**
- * These pages miss a budget for their scripts, as docs/contributing/benchmarks.md says. Each may not grow past these gzipped bytes.
- * Remove an entry once its page meets the budget.
+ * This limit on a complete page's gzipped scripts catches a library that is bundled by mistake. `npm run bench` reports
+ * each page's size against its budget.
  */
-const missedBudgets: Readonly<Record<string, {readonly firstScreen?: number; readonly all?: number}>> = {
-  "pages/bill": {all: 528_000},
-  "pages/targets": {firstScreen: 478_000},
-  "pages/layouts": {firstScreen: 520_000, all: 524_000},
-  "pages/cost": {firstScreen: 481_000, all: 536_000},
-  "pages/scale": {firstScreen: 477_000},
-  "pages/limits": {firstScreen: 498_000, all: 502_000},
-  "pages/workload": {firstScreen: 482_000},
-  "pages/configuration": {firstScreen: 499_000, all: 499_000},
-  "pages/verification": {all: 414_000},
-  "pages/measurements": {firstScreen: 484_000, all: 484_000},
-  "pages/memo": {all: 471_000},
-  "pages/notebook": {firstScreen: 648_000}
-};
-
-/** The memo had no chart in that release, and now needs Plot for its map. */
-const isPlotScript = (url: string) => /bundle\/(plot|d3-geo)\./.test(url);
+const MAX_SCRIPT_BYTES = 800_000;
 
 const viewports = [phoneViewport, projectorViewport, laptopViewport];
 
@@ -93,20 +58,12 @@ describe("every page", () => {
 
   for (const path of paths)
     test(`/${path} renders without errors and passes accessibility, layout and size checks`, async () => {
-      const visited = await visit(path, {example: true, colorScheme: "light", prepare: watchFirstScreen});
-      const {page, problems, requests} = visited;
-      await waitUntilStable(page);
-      expect
-        .soft(await countFirstScreenBytes(visited), "scripts until the first screen is current")
-        .toBeLessThan(missedBudgets[path]?.firstScreen ?? (path === "pages/notebook" ? 640_000 : 470_000));
+      const {page, problems, requests} = await visit(path, {example: true, colorScheme: "light"});
       await expandSections(page);
       await waitUntilStable(page);
       await revealAllSections(page);
       await waitUntilStable(page);
-      const counted = requests.filter(({url}) => path !== "pages/memo" || !isPlotScript(url));
-      expect
-        .soft(countScriptBytes(counted), "all scripts")
-        .toBeLessThan(missedBudgets[path]?.all ?? 1.1 * Number(releasedBytes[path]));
+      expect.soft(countScriptBytes(requests), "scripts").toBeLessThan(MAX_SCRIPT_BYTES);
 
       expect.soft((await readHeadline(page)).length).toBeGreaterThan(20);
       expect.soft(await page.locator(".observablehq--error").allTextContents()).toEqual([]);

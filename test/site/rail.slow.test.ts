@@ -73,7 +73,7 @@ describe("the rail", () => {
   });
 
   test("draws the TCO of each stop as a bar, and gives the figures of the one that is pointed at", async () => {
-    const {page, problems} = await visit("?clusters=3&machines=600&provider=aws");
+    const {page, problems} = await visit("?clusters=3&machines=600&provider=aws", {stops: true});
     const slider = page.locator(".slider").first();
     const bars = slider.locator(".stops i");
     await clusterSlider(page).focus();

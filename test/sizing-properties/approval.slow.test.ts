@@ -12,6 +12,7 @@ import {formatScenarioQuery, parseScenarioQuery} from "../../src/lib/inputs/scen
 import {addDays} from "../../src/lib/model/base/forecast-dates.js";
 import {withoutOrder} from "../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../src/lib/model/plan/plan.js";
+import {tries} from "../support/tries.js";
 import {getCatalog, realisticFleet, toScenario} from "./fleets.js";
 
 const TODAY = "2026-12-29";
@@ -29,7 +30,7 @@ const variants: ScenarioInput[] = [
 const scenarios = (
   await fc.sample(
     realisticFleet.filter(({clusters}) => clusters <= 2_000),
-    {numRuns: 50, seed: 94}
+    {numRuns: tries(200), seed: 94}
   )
 ).map(
   (fleet, index): ScenarioInput => ({
@@ -65,7 +66,7 @@ const describeItems = (items: readonly OrderItem[]): string[] =>
     )
     .sort();
 
-test.each(scenarios.slice(0, 10))("a reopened plan explains the cost that it shows: %j", (input) => {
+test.each(scenarios.slice(0, tries(40)))("a reopened plan explains the cost that it shows: %j", (input) => {
   const catalog = getCatalog(input);
   const grown = {
     ...approve(input, forecast(input)),

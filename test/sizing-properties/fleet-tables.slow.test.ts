@@ -13,6 +13,7 @@ import {removeRegion} from "../../src/lib/model/base/region-profiles.js";
 import {evaluateFleet} from "../../src/lib/model/fleet/resolve-design.js";
 import type {Plan} from "../../src/lib/model/plan/values.js";
 import {catalog} from "../support/library.js";
+import {tries} from "../support/tries.js";
 import {getCatalog, planScenario} from "./fleets.js";
 
 const row = fc.record({
@@ -60,7 +61,7 @@ test("each region gets the management clusters and pools that it would get alone
         expect(listPools(together, name), name).toEqual(listPools(alone, name));
       }
     }),
-    {numRuns: 100}
+    {numRuns: tries(400)}
   );
 });
 
@@ -93,6 +94,6 @@ test("the other regions take over from any that is lost", async () => {
         );
       }
     }),
-    {numRuns: 30}
+    {numRuns: tries(120)}
   );
 });

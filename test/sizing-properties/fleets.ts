@@ -39,7 +39,8 @@ export const toScenario = ({machinesPerCluster, ...input}: Fleet): ScenarioInput
   machines: input.clusters * machinesPerCluster
 });
 
-export const planFleet = (fleet: Fleet): Plan => planScenario(toScenario(fleet));
+/** Returns a fleet's plan. All the properties that are checked on one fleet share it. */
+export const planFleet = memoize((fleet: Fleet): Plan => planScenario(toScenario(fleet)));
 
 /** Returns a plan's amortized cost in USD per month. */
 export const getMonthlyCost = ({cost}: Plan): number => cost?.month.plan ?? Number.NaN;
@@ -123,3 +124,12 @@ export const realisticFleet: fc.Arbitrary<Fleet> = fc
       ...(fleet.clusters >= 10 ? placement : [])
     )
   );
+
+export type SizedInput = ScenarioInput & {readonly clusters: number; readonly machines: number};
+
+/** Returns a scenario with another number of clusters of the same size. */
+export const resize = (input: SizedInput, clusters: number): SizedInput => ({
+  ...input,
+  clusters,
+  machines: Math.round((clusters * input.machines) / input.clusters)
+});

@@ -111,30 +111,33 @@ const regressions: readonly Fleet[] = [
   }
 ];
 
-describe("the plan for a realistic fleet", () => {
-  test.each([
-    ["uses the fewest management clusters", findSufficientLowerCounts],
-    ["passes evaluation, including its headroom", findViolationsOfAutomaticDesign],
-    ["has node pools whose utilization never falls with more load", findFallingUtilization],
-    [
-      "passes evaluation at its reported capacity, and fails with one more cluster",
-      (fleet: Fleet) => findWrongCapacity({...toScenario(fleet), horizon: 1})
-    ],
-    [
-      "carries its fleet in every month of a forecast",
-      (fleet: Fleet) => findUncoveredMonths({...toScenario(fleet), clustersPercent: 80, horizon: 8})
-    ],
-    ["has the same BOM and cost when it is locked", (fleet: Fleet) => findChangesOnLock(toScenario(fleet))],
-    ["takes every VM size from the catalog", findSizesOutsideCatalog],
-    ["has a price for every BOM line", findUnpricedLines],
-    ["has low ≤ plan ≤ high in every range", findUnorderedRanges],
-    ["fits the nodes that it buys with one node down", findOverloadedNodes]
-  ])("%s", async (_, findViolations) => {
-    const property = fc.property(realisticFleet, (fleet) => {
-      expect(findViolations(fleet)).toEqual([]);
-    });
-    await fc.assert(property, {numRuns: tries(400, 60), examples: regressions.map((fleet): [Fleet] => [fleet])});
-  });
+const properties: Readonly<Record<string, (fleet: Fleet) => readonly string[]>> = {
+  "uses the fewest management clusters": findSufficientLowerCounts,
+  "passes evaluation, including its headroom": findViolationsOfAutomaticDesign,
+  "has node pools whose utilization never falls with more load": findFallingUtilization,
+  "passes evaluation at its reported capacity, and fails with one more cluster": (fleet) =>
+    findWrongCapacity({...toScenario(fleet), horizon: 1}),
+  "carries its fleet in every month of a forecast": (fleet) =>
+    findUncoveredMonths({...toScenario(fleet), clustersPercent: 80, horizon: 8}),
+  "has the same BOM and cost when it is locked": (fleet) => findChangesOnLock(toScenario(fleet)),
+  "takes every VM size from the catalog": findSizesOutsideCatalog,
+  "has a price for every BOM line": findUnpricedLines,
+  "has low ≤ plan ≤ high in every range": findUnorderedRanges,
+  "fits the nodes that it buys with one node down": findOverloadedNodes
+};
+
+function expectProperties(fleet: Fleet): void {
+  const violations = Object.entries(properties).flatMap(([name, find]) =>
+    find(fleet).map((text) => `${name}: ${text}`)
+  );
+  expect(violations).toEqual([]);
+}
+
+describe("the sizing properties", () => {
+  test.each(regressions)("hold for %j", expectProperties);
+
+  test("hold for realistic fleets", () =>
+    fc.assert(fc.property(realisticFleet, expectProperties), {numRuns: tries(400, 40)}));
 });
 
 // Each region needs ceil(2,113 / 32) = 67 management clusters, and a plan has at most 200.

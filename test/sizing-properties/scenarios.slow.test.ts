@@ -47,7 +47,7 @@ describe("the plan for a generated scenario", () => {
     ["has no global service that a size costing 10% less could run", findCheaperServiceSizes],
     ["has the same BOM and cost when it is locked", findChangesOnLock]
   ])("%s", (_, findViolations) => {
-    const violations = scenarios.flatMap((scenario, index) =>
+    const violations = sampleCases([...scenarios.entries()]).flatMap(([index, scenario]) =>
       findViolations(scenario).map((violation) => `#${index + 1}: ${violation}`)
     );
     expect(violations.filter((violation) => violation !== KNOWN_WASTE)).toEqual([]);

@@ -12,10 +12,11 @@ import {getServerModelId, standardServerParts} from "../../src/lib/model/cost/se
 import type {HostedLoad, PurchasedServers} from "../../src/lib/model/design/hosts.js";
 import {findOversizedVmResource, sumVmResource} from "../../src/lib/model/nodes/bin-packing.js";
 import {countServers} from "../../src/lib/model/nodes/server-packing.js";
+import {tries} from "../support/tries.js";
 import {getCatalog, realisticFleet, toScenario} from "./fleets.js";
 
 const TODAY = "2026-12-29";
-const FLEETS = 60;
+const FLEETS = tries(120, 60);
 /** Every configuration is ranked by its purchase price, and this many of the cheapest are forecast in full. */
 const FINALISTS = 8;
 

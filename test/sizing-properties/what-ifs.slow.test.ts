@@ -5,6 +5,7 @@ import {describe, expect, test} from "vitest";
 import {searchDesigns} from "../../src/lib/analyses/designs/search.js";
 import {forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
+import {sampleCases} from "../support/tries.js";
 import {getCatalog} from "./fleets.js";
 
 const TODAY = "2026-12-30";
@@ -58,7 +59,7 @@ const sliders: Record<string, ScenarioInput[]> = {
   machines: listSteps(6_000, 60_000, 13).map((machines) => ({clusters: 600, machines}))
 };
 
-describe.each(configurations)("on %s", (_, base) => {
+describe.each(sampleCases(configurations))("on %s", (_, base) => {
   describe.each(Object.entries(sliders))("more %s", (_, fleets) => {
     let measured: (ScenarioInput & ReturnType<typeof measure>)[] | undefined;
     const listResults = () => {
@@ -122,14 +123,16 @@ describe.each(configurations)("on %s", (_, base) => {
   });
 });
 
-test.each<[string, ScenarioInput]>([
-  ["XL", {...xl, ...ofSize(1_800)}],
-  ["a fleet that fits in two of three regions", {...xl, ...ofSize(450)}],
-  ["four regions that scale out", {...inRegions(1, 1, 1, 1), ...ofSize(1_800)}],
-  ["uneven regions", {...inRegions(5, 3, 2), ...ofSize(1_100), provider: "vsphere"}],
-  ["new servers", {...inRegions(1, 1, 1), ...ofSize(1_100), hosts: "new"}],
-  ["AWS", {...inRegions(1, 1, 1), ...ofSize(1_300), provider: "aws"}]
-])("with region failover, the recommendation for %s is within 5 percent of the best design", (_, fleet) => {
+test.each(
+  sampleCases<[string, ScenarioInput]>([
+    ["XL", {...xl, ...ofSize(1_800)}],
+    ["a fleet that fits in two of three regions", {...xl, ...ofSize(450)}],
+    ["four regions that scale out", {...inRegions(1, 1, 1, 1), ...ofSize(1_800)}],
+    ["uneven regions", {...inRegions(5, 3, 2), ...ofSize(1_100), provider: "vsphere"}],
+    ["new servers", {...inRegions(1, 1, 1), ...ofSize(1_100), hosts: "new"}],
+    ["AWS", {...inRegions(1, 1, 1), ...ofSize(1_300), provider: "aws"}]
+  ])
+)("with region failover, the recommendation for %s is within 5 percent of the best design", (_, fleet) => {
   const input: ScenarioInput = {...fleet, survive: "region"};
   const {designs} = searchDesigns(input, getCatalog(input), TODAY);
   const [automatic, best] = [designs.find(({isCurrent}) => isCurrent), designs.find(({isLowestCost}) => isLowestCost)];

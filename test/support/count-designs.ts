@@ -5,7 +5,6 @@ import {Session} from "node:inspector/promises";
 import {buildForecast} from "../../src/lib/analyses/growth/forecast.js";
 import {resolveDesign} from "../../src/lib/model/fleet/resolve-design.js";
 import {resolveFromCounts} from "../../src/lib/model/fleet/size-design.js";
-import {sizeNodeGroupsForEstimatedLoad} from "../../src/lib/model/nodes/node-groups.js";
 
 /** Returns the number of designs that some work resolves. */
 export const countDesigns = (work: () => unknown): Promise<number> =>
@@ -13,10 +12,6 @@ export const countDesigns = (work: () => unknown): Promise<number> =>
 
 /** Returns the number of forecasts that some work calculates. */
 export const countForecasts = (work: () => unknown): Promise<number> => countCalls([buildForecast], work);
-
-/** Returns how often some work calculates the node pools of a management cluster. */
-export const countPoolSizings = (work: () => unknown): Promise<number> =>
-  countCalls([sizeNodeGroupsForEstimatedLoad], work);
 
 async function countCalls(functions: readonly {name: string}[], work: () => unknown): Promise<number> {
   const counter = {functions, calls: 0};

@@ -23,7 +23,6 @@ import {buildQuoteRequestRows} from "../../../src/lib/outputs/quote-request.js";
 import {formatScheduleCsv} from "../../../src/lib/outputs/schedule.js";
 import {getCatalog} from "../../sizing-properties/fleets.js";
 import {cliFiles} from "../../support/cli-files.js";
-import {LIGHT_NKP} from "../../support/nkp.js";
 import {readPurchaseCsv} from "../../support/tables.js";
 
 const texts = cliFiles().loadOperationsTables().orders;
@@ -161,13 +160,10 @@ test.each(released)("approval %# from an earlier release stays in the files", (i
 test.each(released.slice(-8))("approval %# from 0.7.0 or 0.8.0 orders nothing more on its forecast", (input) => {
   // Those releases counted too little for Ceph and nothing for the observers, whose workers are rightly ordered now.
   // So is a larger control plane for NKP's own objects and writes.
-  const components = {...input.components, ...LIGHT_NKP.components};
+  const components = {...input.components, "nkp-ceph": 0, "nkp-observer": 0};
   const overrides = {...input.overrides, "writes/nkp/writesPerSecond": 0, "writes/nkp/writesPerClusterHour": 0};
-  expect(
-    getOrder(forecast({...input, components, tenants: LIGHT_NKP.tenants, overrides}), 0).filter(
-      ({quantity}) => quantity > 0
-    )
-  ).toEqual([]);
+  const order = getOrder(forecast({...input, components, tenants: {nkp: 0}, overrides}), 0);
+  expect(order.filter(({quantity}) => quantity > 0)).toEqual([]);
 });
 
 describe.each([

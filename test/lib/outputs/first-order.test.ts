@@ -12,7 +12,6 @@ import {buildOrderTable} from "../../../src/lib/analyses/growth/orders/table.js"
 import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
 import {pricedCatalog} from "../../support/library.js";
-import {LIGHT_NKP} from "../../support/nkp.js";
 import {readPurchaseCsv} from "../../support/tables.js";
 
 const TODAY = "2026-12-15";
@@ -80,7 +79,7 @@ describe("later orders", () => {
 
   test("depreciate added hosts over 60 months", () => {
     const ownHosts = {hosts: 4, cores: 32, memoryGiB: 512, usedPercent: 50};
-    const result = forecast({...LIGHT_NKP, clusters: 300, growthPercent: 0, ownHosts, growthEvents: ["2028-03:500"]});
+    const result = forecast({clusters: 200, growthPercent: 0, ownHosts, growthEvents: ["2028-03:300"]});
     // A host costs $4,000 + 32 × $85 + 512 × $35 + 3.84 × $750. One is 36 months old at the horizon, and the other 22.
     expect(forecastAnnualCosts(result)?.residualValue).toBe(Math.round((27_520 * (24 + 38)) / 60));
   });

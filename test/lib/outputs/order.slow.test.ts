@@ -16,7 +16,6 @@ import {buildFirstOrderRows} from "../../../src/lib/outputs/order-items.js";
 import {buildQuoteRequestRows, defineQuoteSheet} from "../../../src/lib/outputs/quote-request.js";
 import {formatSheetCsv} from "../../../src/lib/outputs/sheet.js";
 import {operations} from "../../support/library.js";
-import {fixedMachineLimit} from "../../support/machine-limit.js";
 import {catalogs as books} from "../../support/priced.js";
 import {scenario, withServices} from "../../support/scenarios.js";
 import {readPurchaseCsv} from "../../support/tables.js";
@@ -261,7 +260,7 @@ describe("BOM tiers and disk latency targets in the request for quote", () => {
   });
 
   test("management clusters that future growth requires are included", () => {
-    const outgrown = forecastOrder({...initialExampleScenario, ...fixedMachineLimit}, 36);
+    const outgrown = forecastOrder({...initialExampleScenario, machines: 58_500}, 36);
     const added = buildOrderSchedule(outgrown).filter(({kind, month}) => kind === "management-cluster" && month > 0);
     expect(added.map(({quantity}) => quantity)).toEqual([1, 1, 1]);
   });

@@ -15,6 +15,7 @@ import {listBomRows, listSweepRows} from "../../../src/lib/outputs/row-functions
 import {insurer} from "../../support/fleet-tables.js";
 import {catalog, priceBook} from "../../support/library.js";
 import {scenario} from "../../support/scenarios.js";
+import {tries} from "../../support/tries.js";
 
 const today = "2027-01-15";
 const books = await Promise.all(priceBookIds.map((id) => priceBook(id)));
@@ -100,7 +101,7 @@ describe("a page's fleet", () => {
         expect(sum(rows, (row) => row.vcpu)).toBe(shown.vcpu);
         expect(sum(rows, (row) => row.monthlyUsd)).toBeCloseTo(shown.monthly, 1);
       }),
-      {numRuns: 15}
+      {numRuns: tries(60)}
     );
   });
 });

@@ -11,6 +11,7 @@ import {
   isFlagSupportedInVersion
 } from "../../../src/operations/config/flags.js";
 import {allVersions, contextFor, flagFiles, tables} from "../../support/config-context.js";
+import {sampleCases} from "../../support/tries.js";
 
 const fleets: readonly ScenarioInput[] = [
   {clusters: 5, machines: 50},
@@ -40,7 +41,7 @@ const generateOutputs = (provider: InfrastructureProviderId): Output[] =>
   );
 
 describe("generated flags at every version", () => {
-  for (const provider of providers)
+  for (const provider of sampleCases(providers))
     test(`are all in the catalog and not deprecated for ${provider}`, () => {
       const checked = new Set<string>();
       for (const {files, versions} of generateOutputs(provider))

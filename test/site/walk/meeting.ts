@@ -31,7 +31,7 @@ export class Meeting {
 
   /** Opens an address in a browser that has never seen the site. */
   static async open(path: string): Promise<Meeting> {
-    const opened = await visit(path, {example: true, reducedMotion: "reduce"});
+    const opened = await visit(path, {example: true, stops: true, reducedMotion: "reduce"});
     opened.page.setDefaultTimeout(TIMEOUT_MS / 3);
     return new Meeting(opened, await look(opened.page));
   }

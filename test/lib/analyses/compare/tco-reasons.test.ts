@@ -7,7 +7,6 @@ import {getDisplayCurrency} from "../../../../src/lib/common/text/currency.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";
 import {commandOutput} from "../../../support/cli-files.js";
-import {LIGHT_NKP} from "../../../support/nkp.js";
 import {catalogs} from "../../../support/priced.js";
 
 const TODAY = "2026-12-31";
@@ -72,12 +71,7 @@ describe("the first reason for a change in TCO", () => {
       /^Later orders add more/
     ],
     ["the share of existing hosts", {clusters: 600}, {etcdNodes: "own"}, /share of the existing hosts costs more/],
-    [
-      "a larger model, not one more server",
-      {...LIGHT_NKP, clusters: 420, hosts: "new"},
-      {clusters: 1_200},
-      /another server model/
-    ],
+    ["a larger model, not one more server", {clusters: 420, hosts: "new"}, {clusters: 1_200}, /another server model/],
     ["the horizon", steady, {horizon: 60}, /60 months instead of 36/],
     ["a one-time cost", steady, {oneTimeCosts: {racks: 5_000}}, /^One-time costs rise \(\+\$5,000\)/],
     ["the servers that existing hosts replace", steady, {hosts: "existing", server: []}, /no longer buys servers/]

@@ -12,7 +12,6 @@ import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-
 import {listSlowLinks} from "../../../../src/lib/model/placement/latency.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {getCatalog, realisticFleet, toScenario} from "../../../sizing-properties/fleets.js";
-import {fixedMachineLimit} from "../../../support/machine-limit.js";
 import {onprem} from "../../../support/priced.js";
 
 const TODAY = "2026-12-28";
@@ -52,13 +51,13 @@ test("the automatic plan is within 5 percent of the recommendation for 90 percen
 
 describe("a cheaper design that gives something up", () => {
   test("is listed, but neither recommended nor a way to save, if it manages regions remotely", () => {
-    const input = {clusters: 1_800, machines: 45_000, regions: createEqualRegions(3), ...fixedMachineLimit};
+    const input = {clusters: 1_200, machines: 30_000, regions: createEqualRegions(3)};
     const {designs, savings} = buildDesignReport(input, onprem, TODAY);
     const cheapest = designs.find(({isLowestCost}) => isLowestCost);
 
     expect(designs[0]).toMatchObject({isRecommended: true, layout: "regional", tradeOff: "", regionBlastRadius: 1 / 3});
-    expect(cheapest).toMatchObject({name: "2 hubs", regionBlastRadius: 2 / 3});
-    expect(cheapest?.tradeOff).toMatch(/^Manages region-[23] remotely/);
+    expect(cheapest).toMatchObject({name: "Centralized"});
+    expect(cheapest?.tradeOff).toMatch(/^Manages .*region-[23].* remotely/);
     expect(savings.filter(({changes}) => "layout" in changes || "managementRegions" in changes)).toEqual([]);
   });
 
@@ -105,7 +104,7 @@ describe("the offer of a cheaper design", () => {
   const offer = (input: ScenarioInput) => buildDesignReport(input, getCatalog(input), TODAY).cheaperDesign;
 
   test("has the price of applying it, and then disappears", () => {
-    const input = {...initialExampleScenario, ...fixedMachineLimit, survive: "region"} as const;
+    const input = {...initialExampleScenario, machines: 58_500, survive: "region"} as const;
     const found = offer(input);
     const applied = {...input, ...found?.changes};
 

@@ -27,8 +27,6 @@ import {getCatalog} from "../../../sizing-properties/fleets.js";
 import {mutual} from "../../../support/fleet-tables.js";
 import {manufacturer} from "../../../support/geography.js";
 import {catalog} from "../../../support/library.js";
-import {fixedMachineLimit} from "../../../support/machine-limit.js";
-import {LIGHT_NKP} from "../../../support/nkp.js";
 import {inCities} from "../../../support/places.js";
 import {buildLayoutSheet, readSlide, sumCsvRows} from "../../../support/sheet.js";
 
@@ -43,7 +41,7 @@ const listTcos = ({rows}: OptionList) => rows.map(({name, offer}) => [name, offe
 const getTco = (input: ScenarioInput) => forecastGrowth(input, getCatalog(input), today).money?.tco;
 
 /** Each region of this fleet outgrows one management cluster within the horizon. */
-const outgrown: ScenarioInput = {...initialExampleScenario, ...fixedMachineLimit};
+const outgrown: ScenarioInput = {...initialExampleScenario, machines: 58_500};
 
 describe("the Mutual plan", () => {
   const list = compare(mutual);
@@ -176,12 +174,12 @@ describe("1,200 clusters in three regions of AWS", () => {
   // As in a saved plan, apac gets its management cluster only when the fleet needs a third.
   const input: ScenarioInput = {
     clusters: 1_200,
+    machines: 31_200,
     provider: "aws",
     regions,
     lookahead: "first-period",
     placement: "balanced",
-    sizedFor: "today",
-    ...fixedMachineLimit
+    sizedFor: "today"
   };
   const comparison = compare(input);
   const {rows} = comparison;
@@ -235,7 +233,7 @@ describe("1,200 clusters in three regions of AWS", () => {
 });
 
 describe("the layout table", () => {
-  const small = {...LIGHT_NKP, clusters: 60, horizon: 6};
+  const small = {clusters: 20, horizon: 6};
 
   test("compares one management cluster, several, and several with failover in one region", () => {
     expect(listNames(compare(small))).toEqual(["Single", "Several with failover"]);
@@ -263,7 +261,7 @@ describe("the layout table", () => {
   test("counts moving the running clusters as a trade-off", () => {
     const fleet = {...small, regions: createEqualRegions(2)};
     const approved = {...fleet, ...approvePlan(forecastGrowth(fleet, getCatalog(fleet), today))};
-    expect(getRow(compare(approved, "all"), "Regional").offer.design.tradeOff).toContain("30 workload clusters");
+    expect(getRow(compare(approved, "all"), "Regional").offer.design.tradeOff).toContain("10 workload clusters");
   });
 
   test("keeps a number of hubs that cannot be used under All layouts, without a label", () => {

@@ -8,7 +8,6 @@ import {findWorstFailure} from "../../../../src/lib/analyses/failure/messages.js
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {fixedMachineLimit} from "../../../support/machine-limit.js";
 import {onprem} from "../../../support/priced.js";
 
 const inRegions = (...shares: number[]) => shares.map((share, index) => ({name: "abc".charAt(index), share}));
@@ -45,12 +44,11 @@ describe("the failure of a management cluster", () => {
   });
 
   test("is tested in a region that does not have the largest management cluster", () => {
-    // In a, two survivors share 36,000 machines. In b, one would have 22,000, which exceeds the limit of 20,000.
+    // In a, two survivors share 46,800 machines. In b, one would have 28,600, which exceeds the limit of 26,000.
     const {row} = findWorst(
       {
-        ...fixedMachineLimit,
         clusters: 2_900,
-        machines: 58_000,
+        machines: 75_400,
         provider: "other",
         regions: inRegions(36 / 58, 22 / 58),
         managementClusters: 5
@@ -58,7 +56,7 @@ describe("the failure of a management cluster", () => {
       "management-cluster"
     );
     expect(row.region).toBe("b");
-    expect(row.exceeds).toContainEqual(expect.stringContaining("22,000"));
+    expect(row.exceeds).toContainEqual(expect.stringContaining("28,600"));
   });
 });
 

@@ -4,7 +4,6 @@ import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {toForecastRows} from "../../../../src/lib/outputs/notebook-rows.js";
-import {LIGHT_NKP} from "../../../support/nkp.js";
 import {aws, onprem} from "../../../support/priced.js";
 
 const TODAY = "2026-12-22";
@@ -38,7 +37,6 @@ describe("the monthly forecast up to a target fleet size and date", () => {
 describe("the schedule of actions that fleet growth requires", () => {
   test("dates every action no earlier than today and no later than its deadline", () => {
     const onHosts = summarize({
-      ...LIGHT_NKP,
       vmManagerScope: "management-cluster",
       clusters: 60,
       to: 900,
@@ -46,7 +44,7 @@ describe("the schedule of actions that fleet growth requires", () => {
       ownHosts: {hosts: 4, cores: 64, memoryGiB: 512, usedPercent: 60}
     });
     expect(new Set(onHosts?.actions.map(({kind}) => kind))).toEqual(
-      new Set(["reserve", "flags", "order", "management-clusters"])
+      new Set(["reserve", "flags", "order", "management-clusters", "limit"])
     );
     expect(onHosts?.actions[0]).toMatchObject({kind: "reserve", date: TODAY, neededBy: "2027-01-01", late: false});
     const cloud = buildActionPlan(

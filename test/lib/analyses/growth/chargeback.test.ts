@@ -8,19 +8,17 @@ import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {buildOrderSchedule} from "../../../../src/lib/analyses/growth/orders/table.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {LIGHT_NKP} from "../../../support/nkp.js";
 import {onprem} from "../../../support/priced.js";
 
 const prices: Readonly<Record<string, number>> = {small: 120, large: 230};
 const fleet: ScenarioInput = {
-  ...LIGHT_NKP,
   provider: "vsphere",
   platform: "nkp",
   clusters: 100,
   vmSizes: ["small=4x16@120", "large=8x32@230"]
 };
-/** NKP has three small control plane nodes, and at least four large workers. */
-const MONTHLY_USD = 3 * 120 + 4 * 230;
+/** This fleet has three small control plane nodes and seven large workers. */
+const MONTHLY_USD = 3 * 120 + 7 * 230;
 const forecastFor = (input: ScenarioInput) => forecastGrowth({...fleet, ...input}, onprem, "2026-12-28");
 
 describe("chargeback prices", () => {

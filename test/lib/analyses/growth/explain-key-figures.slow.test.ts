@@ -14,7 +14,6 @@ import {explain} from "../../../../src/library.js";
 import {referenceCases} from "../../../answers/cases.js";
 import {emptyFindings, textChecker} from "../../../formula/check-texts.js";
 import {getCatalog} from "../../../sizing-properties/fleets.js";
-import {LIGHT_NKP} from "../../../support/nkp.js";
 import {sampleCases} from "../../../support/tries.js";
 
 const TODAY = "2027-01-01";
@@ -96,7 +95,7 @@ describe("the library", () => {
   });
 
   test("traces pod slots to the pods of the fleet", () => {
-    const input = {clusters: 300, sizedFor: "first-order", ...LIGHT_NKP} as const;
+    const input = {clusters: 300, vmSizes: ["32x128"], overrides: {"rule/node-pods": 110}} as const;
     const {terms = []} = explain(input, "summary.capacityClusters", {today: TODAY});
     const [required, usable] = terms.find(({label}) => label.endsWith("pod slots"))?.terms ?? [];
 

@@ -15,7 +15,6 @@ import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.j
 import {addMonths} from "../../../../src/lib/model/base/forecast-dates.js";
 import {evaluateFleet} from "../../../../src/lib/model/fleet/resolve-design.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
-import {fixedMachineLimit} from "../../../support/machine-limit.js";
 import {catalogs as books} from "../../../support/priced.js";
 import {sumOrdered} from "../../../support/purchases.js";
 import {scenario} from "../../../support/scenarios.js";
@@ -116,7 +115,7 @@ describe("the forecast of remaining capacity", () => {
 
   test("detects that capacity runs out when machines grow but the cluster count does not", () => {
     const forecast = forecastGrowth(
-      {clusters: 500, clustersPercent: 0, machinesPercent: 30, ...fixedMachineLimit},
+      {clusters: 500, clustersPercent: 0, machinesPercent: 30, overrides: {"tested/machine": 20_000}},
       catalogOf({}),
       TODAY
     );

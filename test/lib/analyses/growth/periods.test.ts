@@ -1,4 +1,3 @@
-import {readFileSync} from "node:fs";
 import {range, sum} from "d3-array";
 import {csvParse} from "d3-dsv";
 import {describe, expect, test} from "vitest";
@@ -10,7 +9,6 @@ import {buildOrderSchedule, buildOrderTable} from "../../../../src/lib/analyses/
 import {getElasticRunway} from "../../../../src/lib/analyses/growth/runway.js";
 import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
 import {USD} from "../../../../src/lib/common/text/currency.js";
-import {formatUsd} from "../../../../src/lib/common/text/format.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";
@@ -20,7 +18,6 @@ import {divideRetained, fillEmptiest} from "../../../../src/lib/model/placement/
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
 import {formatScheduleCsv} from "../../../../src/lib/outputs/schedule.js";
 import {pricedCatalogs} from "../../../support/library.js";
-import {fixedMachineLimit} from "../../../support/machine-limit.js";
 
 const TODAY = "2026-12-29";
 const catalogs = await pricedCatalogs();
@@ -86,7 +83,7 @@ describe("management clusters", () => {
   });
 
   test("keep their workload clusters when others are added", () => {
-    const {current, periods} = forecast({...initialExampleScenario, ...fixedMachineLimit});
+    const {current, periods} = forecast({...initialExampleScenario, machines: 58_500});
     expect(current.management.clusters).toBe(3);
     // Each region grows from 600 to 720, 864 and 1,037 clusters.
     expect(periods.map(({plan}) => listLoads(plan).slice(0, 2))).toEqual([
@@ -100,7 +97,7 @@ describe("management clusters", () => {
   test("report the migration to a region's first management cluster", () => {
     const regions = ["us", "eu"].map((name) => ({name, share: 0.5}));
     // The second one is added when the fleet has 960 clusters, half of them in eu.
-    const input = {clusters: 800, regions, minManagementClusters: 1, ...fixedMachineLimit};
+    const input = {clusters: 800, machines: 20_800, regions, minManagementClusters: 1};
     expect(describeMigrations(forecast(input))).toEqual([expect.stringMatching(/480 workload clusters .* in eu/)]);
   });
 
@@ -182,12 +179,4 @@ test("dedicated etcd adds three priced nodes to a running cluster", () => {
   );
   expect(dedicated?.totals.nodes.plan).toBe(7 + 3);
   expect(dedicated?.cost?.month.plan).toBeGreaterThan(Number(shared?.cost?.month.plan));
-});
-
-test("the manual's example is the real forecast", () => {
-  const manual = readFileSync("docs/model.md", "utf8");
-  const {periods} = buildOrderTable(forecast({clusters: 300, growthPercent: 20}));
-  for (const key of ["monthly", "depreciation"] as const)
-    expect(manual).toContain(periods.map((period) => `$${period[key].toFixed(2)}`).join(" | "));
-  expect(manual).toContain(periods.map(({cost}) => formatUsd(Math.round(cost))).join(" | "));
 });

@@ -13,7 +13,6 @@ import {validateScenario} from "../../../../src/lib/inputs/scenario/file.js";
 import {formatForecastDate} from "../../../../src/lib/model/base/forecast-dates.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {formatScheduleCsv} from "../../../../src/lib/outputs/schedule.js";
-import {LIGHT_NKP} from "../../../support/nkp.js";
 import {tries} from "../../../support/tries.js";
 import {catalogForScenario} from "../bom/plans.js";
 
@@ -177,13 +176,12 @@ describe("the order schedule", () => {
 describe("a chosen pool that the fleet outgrows", () => {
   test.each(["onprem", "aws"])("is named in the action plan and priced in the schedule (%s)", (priceBook) => {
     const input = validateScenario({
-      ...LIGHT_NKP,
       clusters: 200,
       clustersPercent: 150,
       horizon: 18,
       managementClusters: 1,
       priceBook,
-      pools: ["platform=5:8x32"]
+      pools: ["platform=12:8x32"]
     });
     const forecast = forecastFor(input);
     // The pool fills up during the month before the first for which a plan without a forecast reports a shortfall.

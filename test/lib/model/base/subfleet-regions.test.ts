@@ -6,6 +6,7 @@ import {describe, expect, test} from "vitest";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {catalog} from "../../../support/library.js";
+import {tries} from "../../../support/tries.js";
 
 const regions = ["us", "eu", "ap"].map((name) => ({name, share: 1 / 3}));
 const environments = [
@@ -46,6 +47,6 @@ describe("a split fleet", () => {
       expect(management.regions.map((region) => region.machines)).toEqual([machines.us, machines.eu, machines.ap]);
       expect(management.environments?.map(({workloadClusters}) => workloadClusters)).toEqual([total - 12, 7, 5]);
     });
-    await fc.assert(property, {numRuns: 40});
+    await fc.assert(property, {numRuns: tries(160)});
   });
 });

@@ -21,6 +21,7 @@ import {
 import {type Plan, plan, type TraceablePlan} from "../../../../src/lib/model/plan/plan.js";
 import {hostBook} from "../../../fixtures/host-book.js";
 import {catalog} from "../../../support/library.js";
+import {tries} from "../../../support/tries.js";
 
 const onprem = await loadPriceBook("onprem", readDataFile);
 
@@ -177,7 +178,7 @@ describe("host packing", () => {
           /^(\d\S*|Infinity) hosts$|cannot place these VMs on any number of hosts: /
         );
       }),
-      {numRuns: 500}
+      {numRuns: tries(2000)}
     );
     for (const cores of [Number.NaN, 61]) expect(outcome([{id: "etcd", cores}], 60)).toMatch(/number of hosts: etcd$/);
   });

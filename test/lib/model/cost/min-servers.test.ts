@@ -9,10 +9,9 @@ import {getOrder} from "../../../../src/lib/analyses/growth/orders/schedule.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {describeUndersizedServers} from "../../../../src/lib/notices/server-notices.js";
 import {planScenario} from "../../../sizing-properties/fleets.js";
-import {LIGHT_NKP} from "../../../support/nkp.js";
 import {onprem} from "../../../support/priced.js";
 
-const small: ScenarioInput = {...LIGHT_NKP, clusters: 60, hosts: "new", growthPercent: 0};
+const small: ScenarioInput = {clusters: 10, hosts: "new", growthPercent: 0};
 const oneNode: ScenarioInput = {...small, platform: "cluster-api", managementTopology: "single-node"};
 const rf3: ScenarioInput = {prices: {"onprem/replication-factor": 3}};
 const rf3WithOneSpare: ScenarioInput = {prices: {...rf3.prices, "onprem/reserve-hosts": 1}};

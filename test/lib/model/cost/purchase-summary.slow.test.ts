@@ -8,7 +8,6 @@ import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.j
 import type {ProvisionedHardware} from "../../../../src/lib/model/cost/purchase-summary.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
 import {pricedCatalog} from "../../../support/library.js";
-import {LIGHT_NKP} from "../../../support/nkp.js";
 import {scenario} from "../../../support/scenarios.js";
 import {tries} from "../../../support/tries.js";
 
@@ -57,13 +56,12 @@ describe("purchase summary", () => {
       provisioned: {lines, orders},
       cost
     } = planPurchases({
-      ...LIGHT_NKP,
       clusters: 300,
       hosts: "new",
-      components: {...LIGHT_NKP.components, "nkp-autoscaler": 0}
+      components: {"nkp-autoscaler": 0}
     });
     const allocatedHosts = lines.reduce((sum, {hosts}) => sum + (hosts?.plan ?? 0), 0);
     expect(allocatedHosts).toBeCloseTo(cost?.hosts[0]?.hosts.plan ?? 0, 9);
-    expect(orders).toMatchObject([{id: "host", count: cost?.hosts[0]?.hosts, cores: 24, memoryGiB: 128}]);
+    expect(orders).toMatchObject([{id: "host", count: cost?.hosts[0]?.hosts, cores: 24, memoryGiB: 192}]);
   });
 });

@@ -14,7 +14,6 @@ import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {getCapacity} from "../../../../src/lib/model/plan/capacity.js";
 import {getCountRule} from "../../../../src/lib/model/plan/origin.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {fixedMachineLimit} from "../../../support/machine-limit.js";
 import {onprem} from "../../../support/priced.js";
 
 const TODAY = "2026-12-28";
@@ -44,19 +43,18 @@ const listMonthsWithFewer = (input: ScenarioInput) =>
 describe("the automatic failover reserve", () => {
   const inRegions = (clusters: number, regions: number): ScenarioInput => ({
     clusters,
-    machines: 25 * clusters,
+    machines: 32.5 * clusters,
     regions: createEqualRegions(regions),
-    survive: "management-cluster",
-    ...fixedMachineLimit
+    survive: "management-cluster"
   });
-  // Each region has 15,000 machines, and a management cluster holds 20,000, so two cannot absorb the third.
+  // Each region has 19,500 machines, and a management cluster holds 26,000, so two cannot absorb the third.
   const xl = inRegions(1_800, 3);
 
   test("is one standby for three regions that cannot absorb each other", () => {
     const planned = plan(xl, onprem);
     expect(planned.management.regions.map(({managementClusters}) => managementClusters)).toEqual([2, 1, 1]);
     expect(analyzeZoneClusterAndRegionOutages(planned, onprem).rows[1]).toMatchObject({outcome: "taken-over"});
-    expect(getCapacity(planned).within(["management"]).clusters).toBe((3 * 20_000) / 25);
+    expect(getCapacity(planned).within(["management"]).clusters).toBe((3 * 26_000) / 32.5);
   });
 
   test("is spread if a standby would leave a region without a management cluster", () => {

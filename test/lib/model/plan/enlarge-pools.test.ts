@@ -5,11 +5,14 @@ import {approvePlan} from "../../../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {getOrder} from "../../../../src/lib/analyses/growth/orders/schedule.js";
 import {listClusters} from "../../../../src/lib/model/design/design.js";
-import {fixedMachineLimit} from "../../../support/machine-limit.js";
 import {gcp, onprem} from "../../../support/priced.js";
 
 const forecast = (clusters: number) =>
-  forecastGrowth({provider: "metal3", clusters, machines: 25 * clusters, ...fixedMachineLimit}, onprem, "2026-12-30");
+  forecastGrowth(
+    {provider: "metal3", clusters, machines: 25 * clusters, overrides: {"tested/machine": 20_000}},
+    onprem,
+    "2026-12-30"
+  );
 
 /** Lists the distinct worker pools of a forecast, without their node counts. */
 function listWorkerSizes(clusters: number): string[] {

@@ -15,7 +15,6 @@ import {
 import {describeOffer, findCheapestWithOwned, type Offer} from "../../../../src/lib/model/cost/server-tco.js";
 import type {PlanConstraints} from "../../../../src/lib/model/design/design.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
-import {LIGHT_NKP} from "../../../support/nkp.js";
 import {onprem} from "../../../support/priced.js";
 
 const planOnPremises = (input: ScenarioInput, constraints?: PlanConstraints): Plan => plan(input, onprem, constraints);
@@ -67,7 +66,6 @@ test.each([
 // Chargeback prices set the cost of each size exactly.
 describe("workers", () => {
   const fleet = {
-    ...LIGHT_NKP,
     clusters: 200,
     machines: 19_000,
     measured: {controllerMemoryGiB: 3}, // Memory then sets the node count at both sizes.
@@ -93,7 +91,7 @@ describe("workers", () => {
       {
         ...fleet,
         vmSizes: priceSizes(percent),
-        overrides: {...fleet.overrides, "rule/ladder-standard-nodes": 4, "rule/ladder-reduction": 1}
+        overrides: {"rule/ladder-standard-nodes": 4, "rule/ladder-reduction": 1}
       },
       {mode: "grow", deployed: design, isDraft}
     );

@@ -24,6 +24,7 @@ import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
 import {buildQuotaTableRows} from "../../../../src/lib/notices/open-quotas.js";
 import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {catalog} from "../../../support/library.js";
+import {tries} from "../../../support/tries.js";
 
 const planQuotas = (input: ScenarioInput) => plan(input, catalog).quotas;
 const quota = (input: ScenarioInput, id: string) => planQuotas(input).find((row) => row.id === id);
@@ -175,7 +176,7 @@ describe("the provider quota check", () => {
           }
         }
       ),
-      {numRuns: 10}
+      {numRuns: tries(40)}
     );
   });
 });

@@ -13,7 +13,6 @@ import {listControllersWithPlannedSettings} from "../../../../src/operations/con
 import {omitDefaultSettings} from "../../../../src/operations/config/flags.js";
 import {allVersions, contextFor, controllerFiles, flagFiles} from "../../../support/config-context.js";
 import {catalog} from "../../../support/library.js";
-import {fixedMachineLimit} from "../../../support/machine-limit.js";
 
 type Context = Parameters<typeof listControllersWithPlannedSettings>[0];
 
@@ -55,7 +54,6 @@ describe("controller tuning", () => {
     const periods = (fleet: Parameters<typeof contextFor>[0]) =>
       ["core", "kcp", "cabpk"].map((manager) => getSettings(contextFor(fleet), manager)["--sync-period"]);
     const full = {
-      ...fixedMachineLimit,
       clusters: 1_500,
       machines: 15_500,
       provider: "aws",

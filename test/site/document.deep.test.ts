@@ -4,6 +4,8 @@ import {join} from "node:path";
 import {pathToFileURL} from "node:url";
 import type {Page} from "playwright-core";
 import {describe, expect, inject, test} from "vitest";
+import {formatAddress} from "../../src/lib/inputs/scenario/address.js";
+import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-defaults.js";
 import {tempDirForTest} from "../support/temporary.js";
 import {chooseFromFileMenu, enter, goTo, readChanges, readText, settingsInAddress, visit} from "./browser.js";
 import {open, reload} from "./page-load.js";
@@ -238,4 +240,24 @@ test("an approved commitment is not compared with terms that would ignore it", a
   await page.locator("#books [data-row=tco]").waitFor();
   await waitForCurrentResults(page);
   expect(await heading.count()).toBe(0);
+});
+
+describe("a compressed link", () => {
+  const address = formatAddress(
+    `?clusters=123&v=${CURRENT_DEFAULTS_VERSION}&d.reason=${Array.from({length: 900}, (_, index) => index).join("+")}`
+  );
+
+  test("removes the warning about its incomplete form", async () => {
+    const {page} = await visit(address.replace(/#.*/, ""));
+    await expect.poll(() => readText(page, ".link-message")).toContain("incomplete");
+
+    await page.evaluate((hash) => location.assign(hash), address.slice(address.indexOf("#")));
+    await expect.poll(() => readText(page, "h1")).toContain("123 clusters");
+    expect(await page.locator(".link-message").textContent()).toBe("");
+  });
+
+  test("is refused if it has far more settings than a plan", async () => {
+    const {page} = await visit(formatAddress(`?v=14${"&a=1".repeat(700_000)}`));
+    expect(await readText(page, ".link-message")).toContain("too many settings");
+  });
 });

@@ -54,6 +54,12 @@ describe("pages added to a fresh clone", () => {
     expect(problems).toEqual([]);
   });
 
+  test("a copy of release 1.0.0's Notebook plots four providers", async () => {
+    const {page, problems} = await open("pages/notebook-1.0.0.html?clusters=100");
+    await expect.poll(() => page.locator("figure [aria-label=line] path").count()).toBe(4);
+    expect(problems).toEqual([]);
+  });
+
   test("the other functions of the library give the same results in a page", async () => {
     const {page, problems} = await open("pages/library.html?clusters=60&machines=900");
     const fleet = {clusters: 60, machines: 900};

@@ -1,4 +1,4 @@
-// Checks that the sections of a page, and the sentences beside them, describe the same hardware and the same money.
+// Works through examples of the servers, limits and sentences that a page shows beside the BOM.
 
 import {max, min, sum} from "d3-array";
 import {describe, expect, test} from "vitest";
@@ -20,7 +20,6 @@ import {plan} from "../../src/lib/model/plan/plan.js";
 import {summarizeBomTiers} from "../../src/lib/notices/tiers.js";
 import {buildHostingTable, describeHostingVerdict} from "../../src/lib/outputs/hosting.js";
 import {getCatalog} from "../sizing-properties/fleets.js";
-import {LIGHT_NKP} from "../support/nkp.js";
 import {aws, onprem} from "../support/priced.js";
 import {buildSheet, sumCsvRows} from "../support/sheet.js";
 import {serverCases} from "./cases.js";
@@ -137,8 +136,13 @@ describe("the limits that a fleet reaches first", () => {
   });
 
   test("count pods without the headroom, which the usable amount leaves", () => {
-    const used = (headroomPercent: number) =>
-      findRow({...LIGHT_NKP, clusters: 300, pools: ["platform=9:8x32"], headroomPercent}, "machines/platform");
+    const fleet: ScenarioInput = {
+      clusters: 300,
+      pools: ["platform=12:32x128"],
+      growthPercent: 0,
+      overrides: {"rule/node-pods": 110}
+    };
+    const used = (headroomPercent: number) => findRow({...fleet, headroomPercent}, "machines/platform");
     expect(used(30)).toMatchObject({unit: "pods per node", used: used(10).used, maximum: 110});
     expect(used(30).capacity).toBeLessThan(used(10).capacity);
   });

@@ -1,9 +1,7 @@
-// Checks that the library, the CLI's formats, a saved file and the site's worker give one BOM, capacity, next order and
-// TCO. Set SEED=7 to draw other scenarios. test/site/one-answer.slow.test.ts reads three plans in the browser.
+// Reads a plan's figures through each entry point: the library, the CLI's formats, a saved file and the site's worker.
 
 import {sum} from "d3-array";
 import {csvParse} from "d3-dsv";
-import {expect, test} from "vitest";
 import {formatFlagName} from "../../src/cli/arguments.js";
 import {buildBom} from "../../src/lib/analyses/bom/bom.js";
 import {createPlannerQueryService} from "../../src/lib/analyses/queries/service.js";
@@ -18,17 +16,10 @@ import * as library from "../../src/library.js";
 import {getCatalog} from "../sizing-properties/fleets.js";
 import {commandLine} from "../support/cli-files.js";
 import {catalog, priceBook} from "../support/library.js";
-import {tries} from "../support/tries.js";
-import {type AgreementCase, drawAgreementCases, platformCases, serverCases} from "./cases.js";
-
-const cases = [
-  ...(await drawAgreementCases(tries(Infinity, 16), Number(process.env.SEED ?? 1), "2027-08-30")),
-  ...Object.values(serverCases),
-  ...platformCases
-];
+import type {AgreementCase} from "./cases.js";
 
 /** Each figure's value, by the place that shows it. */
-type Readings = Record<string, Record<string, unknown>>;
+export type Readings = Record<string, Record<string, unknown>>;
 
 const readNumber = (text: string, pattern: RegExp): number => Number(pattern.exec(text)?.[1]?.replaceAll(",", ""));
 /** Reads a sentence such as "Order 4 servers now", without what the page says about an approved order before it. */
@@ -121,8 +112,8 @@ const toFlags = (input: ScenarioInput): string[] =>
     input[key] === undefined ? [] : `${formatFlagName(key)}=${serializeFieldValue(key, input)}`
   );
 
-test.each(cases.map((draw, index) => [index, draw] as const))("scenario %d has one answer", async (_index, draw) => {
-  const drawn = draw();
+/** Returns each figure by the entry point and the place that show it, such as "file table". */
+export async function readEntryPoints(drawn: AgreementCase): Promise<Readings> {
   const sources = {
     site: await readSite(drawn),
     library: readLibrary(drawn),
@@ -131,18 +122,10 @@ test.each(cases.map((draw, index) => [index, draw] as const))("scenario %d has o
     ...(!drawn.input.approved && {flags: await readCli(toFlags(drawn.input), drawn)})
   };
 
-  // Rows that cancel out can round to −0, which is recorded as 0.
   const byFigure: Readings = {};
   for (const [source, readings] of Object.entries(sources))
     for (const [figure, places] of Object.entries(readings))
       for (const [place, value] of Object.entries(places))
-        byFigure[figure] = {...byFigure[figure], [`${source} ${place}`]: value === 0 ? 0 : value};
-
-  for (const [figure, places] of Object.entries(byFigure)) {
-    const [expected] = Object.values(places);
-    expect([undefined, Number.NaN], `${figure} of ${drawn.name}`).not.toContainEqual(expected);
-    expect
-      .soft(places, `${figure} of ${drawn.name}`)
-      .toEqual(Object.fromEntries(Object.keys(places).map((place) => [place, expected])));
-  }
-});
+        byFigure[figure] = {...byFigure[figure], [`${source} ${place}`]: value};
+  return byFigure;
+}

@@ -1,8 +1,8 @@
-// Calculates how much of each reference plan's RAM is based on estimates, and checks the table in docs/accuracy.md.
-// After a change to the model, copy the table from this test's failure message.
+// Calculates the figures in docs/accuracy.md. `npm run baseline` rewrites them.
 
-import {readFileSync} from "node:fs";
-import {expect, test} from "vitest";
+import {test} from "vitest";
+import {compare} from "../../src/evidence/compare.js";
+import {summarizePredictionAccuracy} from "../../src/lib/analyses/compare/evidence.js";
 import {formatNumber, formatPercent} from "../../src/lib/common/text/format.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {indexOverridableParameters} from "../../src/lib/inputs/scenario/overrides/parameters.js";
@@ -10,7 +10,8 @@ import {planBom} from "../../src/lib/model/plan/bom-plan.js";
 import {prepareScenario} from "../../src/lib/model/plan/prepare.js";
 import {referenceCases} from "../answers/cases.js";
 import {getCatalog} from "../sizing-properties/fleets.js";
-import {catalog} from "../support/library.js";
+import {catalog, reference} from "../support/library.js";
+import {type Edit, expectInSync, replaceRow} from "./page.js";
 
 /** These parameters are loads. The others are limits, node sizes and policies, such as replica counts and margins. */
 const LOADS = [
@@ -41,7 +42,8 @@ function getFirstOrderGiB(input: ScenarioInput, today: string): number {
   return planBom(prepared.input, prepared.catalog).ordered.totals.memoryGiB.plan;
 }
 
-test("the manual gives the share of each reference plan's RAM that is based on estimates", () => {
+/** Quotes the share of each reference plan's RAM that is based on estimates. */
+const quoteEstimates: Edit = (text) => {
   const columns = Object.values(plans).map((createCase) => {
     const {input, today} = createCase();
     const total = getFirstOrderGiB(input, today);
@@ -56,12 +58,18 @@ test("the manual gives the share of each reference plan's RAM that is based on e
     };
   });
 
-  const table = [
-    ["", ...Object.keys(plans)],
-    ["RAM (GiB)", ...columns.map(({total}) => total)],
-    ["From estimates", ...columns.map(({share}) => share)],
-    ["With assumed fleet facts", ...columns.map(({withFleetFacts}) => withFleetFacts)]
-  ].map((cells) => `| ${cells.join(" | ")} |`);
-  const documented = readFileSync("docs/accuracy.md", "utf8").split("\n");
-  expect(table.filter((line) => !documented.includes(line))).toEqual([]);
-});
+  const rows = {
+    "RAM (GiB)": columns.map(({total}) => total),
+    "From estimates": columns.map(({share}) => share),
+    "With assumed fleet facts": columns.map(({withFleetFacts}) => withFleetFacts)
+  };
+  return Object.entries(rows).reduce((edited, [label, cells]) => replaceRow(edited, label, cells), text);
+};
+
+const quoteSummary: Edit = (text) => {
+  const [before, after] = text.split(/^> Typical error.*/m);
+  return `${before}> ${summarizePredictionAccuracy(compare(catalog, reference), catalog)}${after}`;
+};
+
+test("the figures in docs/accuracy.md are in sync with the model", () =>
+  expectInSync("docs/accuracy.md", [quoteSummary, quoteEstimates]));

@@ -43,7 +43,7 @@ function holdStops(): void {
 
 /** Opens a page on which a resting slider never settles, so that a test can inspect a drag at its own pace. */
 async function openPage(path: string, options = {}): Promise<Page> {
-  const {page} = await visit(path, {...options, prepare: holdStops});
+  const {page} = await visit(path, {...options, stops: true, prepare: holdStops});
   await waitForCurrentResults(page);
   await page.evaluate(`{
     const {setTimeout} = window;

@@ -17,8 +17,6 @@ import {parseScenarioQuery} from "../../../../src/lib/inputs/scenario/link.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
 import {reference} from "../../../support/library.js";
-import {fixedMachineLimit} from "../../../support/machine-limit.js";
-import {LIGHT_NKP} from "../../../support/nkp.js";
 import {aws, onprem} from "../../../support/priced.js";
 
 const regions = ["us", "eu"].map((name) => ({name, share: 0.5}));
@@ -34,11 +32,7 @@ const ownNodes = {
 const fleets: readonly [name: string, input: ScenarioInput, catalog: Catalog][] = [
   ["two regions with Thanos", metrics, onprem],
   ["EKS", {clusters: 400, provider: "aws", managedControlPlane: true, centraliseMetrics: true}, aws],
-  [
-    "chosen pools",
-    {...metrics, ...LIGHT_NKP, ...fixedMachineLimit, scrapeSeconds: 25, pools: ["platform=9:16x64"]},
-    onprem
-  ],
+  ["chosen pools", {...metrics, scrapeSeconds: 25, pools: ["platform=9:16x64"]}, onprem],
   ["new servers", {clusters: 300, hosts: "new", centraliseMetrics: true}, onprem],
   ["existing nodes", {clusters: 140, provider: "openstack", ownNodes}, onprem],
   ["hosted control planes", {clusters: 150, controlPlaneMachines: 0, hostedControlPlanes: "kamaji"}, onprem]

@@ -5,7 +5,6 @@ import {describe, expect, test} from "vitest";
 import {formatScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
 import {initialExampleScenario} from "../../src/lib/inputs/scenario/scale-tiers.js";
 import {catalog} from "../support/library.js";
-import {fixedMachineLimit} from "../support/machine-limit.js";
 import {chooseFromFileMenu, choosePreset, enter, goTo, visit} from "./browser.js";
 import {getBox, revealSection, waitForCurrentResults, waitUntilStable} from "./rendering.js";
 import {readColumns} from "./sheet.js";
@@ -139,7 +138,7 @@ describe("following a link to another page", () => {
   });
 
   test("reuses the columns that an idle Overview has calculated", async () => {
-    const {page, problems} = await visit("?clusters=70&regions=us,eu");
+    const {page, problems} = await visit("?clusters=70&regions=us,eu", {stops: true});
     // The bars of the sliders are the last work of an idle page.
     await page.waitForFunction(() => document.querySelector(".stops i") && !document.querySelector(".stops .outdated"));
     await recordQueries(page);
@@ -175,7 +174,7 @@ describe("a much cheaper design", () => {
   test("is offered under the headline without scrolling, until it is applied", async () => {
     // The survivors can share a lost region, which takes less reserve than the nearest one needs alone.
     const {page, problems} = await visit(
-      formatScenarioQuery({...initialExampleScenario, ...fixedMachineLimit, survive: "region"}, catalog),
+      formatScenarioQuery({...initialExampleScenario, machines: 58_500, survive: "region"}, catalog),
       laptop
     );
     const offer = page.locator(".design-offer").first();

@@ -2,8 +2,8 @@
 
 import {readdirSync, readFileSync} from "node:fs";
 import {expect, test} from "vitest";
-import {parseArguments} from "../src/cli/arguments.js";
-import {commandLine} from "./support/cli-files.js";
+import {parseArguments} from "../../src/cli/arguments.js";
+import {commandLine} from "../support/cli-files.js";
 
 const pages = ["README.md", ...readdirSync("docs").flatMap((name) => (name.endsWith(".md") ? `docs/${name}` : []))];
 

@@ -13,18 +13,18 @@ import {runsReceive} from "../../../../src/lib/model/tiers/observability/thanos-
 import {generateConfigFiles} from "../../../../src/operations/config/files.js";
 import {getCatalog, planScenario} from "../../../sizing-properties/fleets.js";
 import {catalog} from "../../../support/library.js";
-import {fixedMachineLimit} from "../../../support/machine-limit.js";
 import {pricedContextFor} from "../../../support/priced-context.js";
 
 const forecast = (input: ScenarioInput, today = "2026-12-30") => forecastGrowth(input, getCatalog(input), today);
-const ofSize = (clusters: number) => ({clusters, machines: 25 * clusters, ...fixedMachineLimit});
+const ofSize = (clusters: number) => ({clusters, machines: 25 * clusters});
+const ofLargeClusters = (clusters: number) => ({clusters, machines: Math.round(32.5 * clusters)});
 const inRegions = (...shares: number[]) => ({
   regions: shares.map((share, index) => ({name: "abcd".charAt(index), share}))
 });
 const countByRegion = ({management}: Plan) => management.regions.map(({managementClusters}) => managementClusters);
 const countMoves = ({periods}: GrowthForecast) => sum(periods, ({moved}) => moved);
 
-// One management cluster holds 20,000 Machines, which is 800 of these clusters. They grow by 1.2³ = 1.728 in 3 years.
+// One management cluster holds 26,000 Machines, which is 800 of these clusters. They grow by 1.2³ = 1.728 in 3 years.
 describe("a region that gets a management cluster within the horizon", () => {
   const even = inRegions(1 / 3, 1 / 3, 1 / 3);
 
@@ -35,7 +35,7 @@ describe("a region that gets a management cluster within the horizon", () => {
     [800, {...inRegions(0.5, 0.3, 0.2), provider: "aws"}, [1, 1, 0]], // 1,382 clusters, in two halves
     [900, {...inRegions(0.34, 0.33, 0.33), provider: "aws"}, [1, 1, 1]] // 1,555 clusters, and two thirds are 1,037
   ])("gets it at the start, with %i clusters", (clusters, input, expected) => {
-    const planned = forecast({...ofSize(clusters), ...input});
+    const planned = forecast({...ofLargeClusters(clusters), ...input});
     expect(countByRegion(planned.current)).toEqual(expected);
     expect(countMoves(planned)).toBe(0);
   });
@@ -56,13 +56,13 @@ describe("a region that gets a management cluster within the horizon", () => {
     }
   ])("causes no migration with %j", (changes) => {
     const moves = [300, 600, 900].map((clusters) =>
-      countMoves(forecast({...ofSize(clusters), ...inRegions(0.4, 0.3, 0.2, 0.1), ...changes}))
+      countMoves(forecast({...ofLargeClusters(clusters), ...inRegions(0.4, 0.3, 0.2, 0.1), ...changes}))
     );
     expect(moves).toEqual([0, 0, 0]);
   });
 
   test.each<ScenarioInput>([{lookahead: "first-period"}, {minManagementClusters: 1}])("waits with %j", (changes) => {
-    const planned = forecast({...ofSize(479), ...even, ...changes});
+    const planned = forecast({...ofLargeClusters(479), ...even, ...changes});
     expect(countByRegion(planned.current)).toEqual([1, 0, 0]);
     expect(countMoves(planned)).toBeGreaterThan(0);
   });
@@ -87,7 +87,7 @@ describe("Thanos Receive", () => {
     ["is built at the start if the horizon needs it", ofSize(120), ["Thanos", "Thanos", "Thanos"]],
     ["is not built if a pair lasts", ofSize(90), ["Prometheus", "Prometheus", "Prometheus"]],
     ["stays while the fleet shrinks", {...ofSize(200), growthPercent: -30}, ["Thanos", "Thanos", "Thanos"]],
-    ["runs on a management cluster that is added", ofSize(479), ["Thanos", "Thanos", "Thanos,Thanos"]],
+    ["runs on a management cluster that is added", ofLargeClusters(479), ["Thanos", "Thanos", "Thanos,Thanos"]],
     [
       "comes later in a plan from 0.6.0",
       {...ofSize(120), lookahead: "first-period"},

@@ -2,14 +2,14 @@
 
 import {range} from "d3-array";
 import {test} from "vitest";
-import {tries} from "../support/tries.js";
+import {isFullRun, tries} from "../support/tries.js";
 import {replay, walk} from "./walk/walk.js";
 
-const {WALKS = "3", SEED = "1"} = process.env;
+const {WALKS = String(tries(3, 3)), SEED = "1"} = process.env;
 const options = {retry: 0, timeout: 1_800_000};
 
 if (Number.isNaN(Number(WALKS))) test(WALKS, options, () => replay(WALKS));
 else
   test.for(range(Number(SEED), Number(SEED) + Number(WALKS)))("walk %i finds no fault", options, async (seed) => {
-    await walk(seed, tries(20, 8));
+    await walk(seed, isFullRun ? 20 : 8);
   });
