@@ -29,6 +29,7 @@ const liveTests = [
   // Baselines
   "test/{baseline,published}.*",
   "test/manual/*",
+  "test/site/vectors.*",
   // Tests that compare their results with those of another process or build
   "test/{cli,cli-sweep,large-files,parallel-sweep}.*",
   "test/cli/{ci-recipe,mistakes}.*",

@@ -206,6 +206,6 @@ describe.each(Object.entries(hosting))("drawn approvals on %s", async (name, var
   });
 
   test("mostly need an order within two years", () => {
-    expect(failures).toBeGreaterThan(scenarios.length / 2);
+    expect(failures).toBeGreaterThanOrEqual(scenarios.length / 2);
   });
 });

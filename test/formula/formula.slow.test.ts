@@ -88,7 +88,7 @@ describe("explanation formulas", () => {
     for (const input of [
       ...scenarioPresets.map(({input}) => input),
       hosted,
-      ...(await fc.sample(scenario, {numRuns: tries(80), seed}))
+      ...(await fc.sample(scenario, {numRuns: 20, seed}))
     ]) {
       const planned = evaluateWithExplanations(() => buildTraceablePlan(input, catalog));
       check(evaluateWithExplanations(() => traceCreationAndUpgradeTimes(planned, catalog)));

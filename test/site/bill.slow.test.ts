@@ -1,9 +1,9 @@
 import {readFileSync} from "node:fs";
 import {csvParse, groups, sum} from "d3";
 import type {Locator, Page} from "playwright-core";
-import {describe, expect, inject, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-defaults.js";
-import {formatScenarioQuery, parseScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
+import {parseScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
 import {resolvePriceBookId} from "../../src/lib/inputs/scenario/scenario.js";
 import {type BomPlan, planBom} from "../../src/lib/model/plan/bom-plan.js";
 import {buildBomTable} from "../../src/lib/outputs/tables/bom.js";
@@ -11,10 +11,8 @@ import {formatTableCsv} from "../../src/lib/outputs/tables/table.js";
 import {readExcelFile} from "../support/excel.js";
 import {catalog, pricedCatalog} from "../support/library.js";
 import {schemaProblems} from "../support/plan-schema.js";
-import {formatVectorPlan, vectors, withoutVersion} from "../support/vectors.js";
 import {chooseOtherFile, downloadText, goTo, openAll, visit} from "./browser.js";
 import {TODAY} from "./clock.js";
-import {open} from "./page-load.js";
 import {waitForCurrentResults} from "./rendering.js";
 import {expectRoundedSum} from "./rounding.js";
 
@@ -114,15 +112,6 @@ describe("BOM page downloads", () => {
     const plan = JSON.parse(await downloadText(page, "Plan (JSON)"));
     expect(schemaProblems(plan)).toBeUndefined();
     expect(plan.summary.vcpu).toBe(360);
-  });
-
-  test("the plan JSON matches every published test vector byte for byte", async () => {
-    const {page} = await visit("pages/bill");
-    for (const vector of vectors()) {
-      await open(page, `${inject("site")}pages/bill${formatScenarioQuery(vector.scenario, catalog)}`);
-      const same = withoutVersion(await downloadText(page, "Plan (JSON)")) === formatVectorPlan(vector);
-      expect([vector.name, same]).toEqual([vector.name, true]);
-    }
   });
 
   test.each([
