@@ -210,7 +210,7 @@ describe("explanation formulas", () => {
   });
 
   test("rarely differ by more than 0.01% when recomputed from the displayed digits", () => {
-    expect(findings.texts).toBeGreaterThan(50_000);
+    expect(findings.texts).toBeGreaterThan(tries(50_000, 50_000));
     expect(findings.roundedOff / findings.texts).toBeLessThan(0.01);
   });
 });

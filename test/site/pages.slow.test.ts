@@ -43,19 +43,6 @@ const LAYOUT_RULES = [
 ];
 
 describe("every page", () => {
-  test("loads a small fleet without errors", async () => {
-    const {page, problems} = await visit("");
-    const query = await page.evaluate(() => location.search);
-
-    for (const path of paths) {
-      if (path) await open(page, inject("site") + path + query);
-      await expect.poll(async () => (await readHeadline(page)).length, {message: path}).toBeGreaterThan(20);
-      expect(await page.locator(".observablehq--error").allTextContents(), path).toEqual([]);
-      expect(await findTemplateSyntax(page), path).toEqual([]);
-      expect(problems, path).toEqual([]);
-    }
-  });
-
   for (const path of paths)
     test(`/${path} renders without errors and passes accessibility, layout and size checks`, async () => {
       const {page, problems, requests} = await visit(path, {example: true, colorScheme: "light"});
