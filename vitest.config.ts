@@ -55,18 +55,13 @@ const modelOptions = {
   hookTimeout: 900_000
 } satisfies ProjectOptions;
 
-/** These are for tests that wait for another process. */
-const retryOptions = {
+const browserOptions = {
+  ...modelOptions,
+  globalSetup: "test/site/build-site.ts",
   retry: 1, // a test that passes on its second try is reported as such
   expect: {poll: {timeout: 30_000}},
   testTimeout: 240_000,
   hookTimeout: 240_000
-} satisfies ProjectOptions;
-
-const browserOptions = {
-  ...modelOptions,
-  ...retryOptions,
-  globalSetup: "test/site/build-site.ts"
 } satisfies ProjectOptions;
 
 /** Returns a project with the frozen coefficients, and one named NAME-live for the live tests among its files. */
@@ -95,7 +90,7 @@ export default defineConfig({
     projects: [
       ...splitByData("model", {include: "test/**/*.test.ts", exclude: otherSuites}, modelOptions),
       ...splitByData("slow", {include: slowTests, exclude: [siteTests]}, modelOptions),
-      ...splitByData("programs", {include: programTests}, {...modelOptions, ...retryOptions}),
+      ...splitByData("programs", {include: programTests}, browserOptions),
       {
         test: {
           name: "site",

@@ -28,7 +28,7 @@ export const suites: Readonly<Record<string, Suite>> = {
   journeys: {projects: withLive("slow-site"), needsBrowser: true},
   package: {projects: ["package"], needsBrowser: true},
   deep: {projects: withLive("deep-site"), needsBrowser: true},
-  programs: {setup: installPrograms, projects: withLive("programs")},
+  programs: {setup: installPrograms, projects: withLive("programs"), needsBrowser: true},
   browsers: {setup: `${installPrograms} browsers`, projects: ["browsers"]},
   cluster: {setup: installPrograms, projects: ["cluster"]}
 };

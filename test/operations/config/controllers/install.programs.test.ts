@@ -56,6 +56,7 @@ describe("controller tuning", () => {
     const full = {
       clusters: 1_500,
       machines: 15_500,
+      growthPercent: 0,
       provider: "aws",
       platform: "cluster-api"
     } as const;
