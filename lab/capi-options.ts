@@ -36,7 +36,7 @@ export function parseCapiMeasurementOptions(args: string[]): CapiMeasurementOpti
 
   const version = values["capi-version"] ?? "v1.14";
   const capiVersion = labCapiVersions.find((known) => known === version);
-  if (!capiVersion) throw new Error(`--capi-version ${version}: use ${labCapiVersions.join(" or ")}`);
+  if (!capiVersion) throw new Error(`--capi-version ${version}: use ${labCapiVersions.join(", ")}`);
   if (capiVersion !== "v1.14" && flags === "planned") throw new Error("--flags planned requires --capi-version v1.14");
 
   return {

@@ -36,11 +36,11 @@ export interface LabManagementCluster {
   readonly firstWorkloadPort: number;
 }
 
-/** The lab can run the managers of these Cluster API releases. Both use the newer release's in-memory provider. */
-export const labCapiVersions = ["v1.14", "v1.12"] as const;
+/** The lab can run the managers of these Cluster API releases. All use the in-memory provider of v1.14. */
+export const labCapiVersions = ["v1.15", "v1.14", "v1.12"] as const;
 export type LabCapiVersion = (typeof labCapiVersions)[number];
 
-const capiProjects = {"v1.14": "cluster-api", "v1.12": "cluster-api-v1.12"} as const;
+const capiProjects = {"v1.15": "cluster-api-v1.15", "v1.14": "cluster-api", "v1.12": "cluster-api-v1.12"} as const;
 
 /** Returns the patch release that the lab builds for a minor version, such as v1.12.10. */
 export const getLabCapiRelease = (version: LabCapiVersion): string => prepareGoModule(capiProjects[version]).version;

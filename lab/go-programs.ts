@@ -49,6 +49,12 @@ const projects = {
     ownModules: {version: "v1.14.0", paths: ["sigs.k8s.io/cluster-api", "sigs.k8s.io/cluster-api/api"]},
     ownFiles: ["in-memory-provider.go"]
   },
+  "cluster-api-v1.15": {
+    version: "v1.15.1",
+    modules: ["sigs.k8s.io/cluster-api"],
+    versionPackage: "sigs.k8s.io/cluster-api/version",
+    ownModules: {version: "v1.15.1", paths: ["sigs.k8s.io/cluster-api/api"]}
+  },
   "cluster-api-v1.12": {
     version: "v1.12.10",
     modules: ["sigs.k8s.io/cluster-api"],
@@ -116,6 +122,9 @@ export const goPrograms = {
   core: ["cluster-api", "sigs.k8s.io/cluster-api/core"],
   cabpk: ["cluster-api", "sigs.k8s.io/cluster-api/bootstrap/kubeadm"],
   kcp: ["cluster-api", "sigs.k8s.io/cluster-api/controlplane/kubeadm"],
+  "core-v1.15": ["cluster-api-v1.15", "sigs.k8s.io/cluster-api/core"],
+  "cabpk-v1.15": ["cluster-api-v1.15", "sigs.k8s.io/cluster-api/bootstrap/kubeadm"],
+  "kcp-v1.15": ["cluster-api-v1.15", "sigs.k8s.io/cluster-api/controlplane/kubeadm"],
   "core-v1.12": ["cluster-api-v1.12", "sigs.k8s.io/cluster-api"],
   "cabpk-v1.12": ["cluster-api-v1.12", "sigs.k8s.io/cluster-api/bootstrap/kubeadm"],
   "kcp-v1.12": ["cluster-api-v1.12", "sigs.k8s.io/cluster-api/controlplane/kubeadm"],

@@ -18,7 +18,7 @@ describe("Cluster API measurement options", () => {
     expect(() => options("--replace 1")).toThrow("--replace is for copies");
     expect(() => options("--copies 9 --workers 1 --replace 26")).toThrow("from 0 to 25");
     expect(() => options("--copies 9 --flags ours")).toThrow("default or planned");
-    expect(() => options("--capi-version v1.13")).toThrow("--capi-version v1.13: use v1.14 or v1.12");
+    expect(() => options("--capi-version v1.13")).toThrow("--capi-version v1.13: use v1.15, v1.14, v1.12");
   });
 });
 
