@@ -23,6 +23,7 @@ const liveTests = [
   // Tests against measurements and published figures
   "test/{golden,field-reports,reported-costs}*.test.ts",
   "test/measurements/*",
+  "test/lib/model/sizing/{etcd-quota,tested-machines}.*",
   // Properties
   "test/{advice,sizing-properties}/*",
   "test/answers/{actions,agreement}.*",

@@ -1173,7 +1173,7 @@
   sources: [S001]
   section: "ClusterClass for Standardized Scale"
   stated: "ClusterClass is available with CAPI v1.5+."
-  used: "Set CLUSTER_TOPOLOGY=true when you install the providers. This applies to every version through v1.14."
+  used: "Set CLUSTER_TOPOLOGY=true when you install the providers. This applies to every version through v1.14. From v1.15, the gate is enabled by default."
   evidence: >-
     The ClusterTopology gate was added in v0.4 and is still alpha and disabled in v1.14.0 (feature/feature.go). It
     did not change in v1.5.

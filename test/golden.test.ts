@@ -186,7 +186,7 @@ describe("sizing by the NKP scaling guide, compared with published values,", () 
       const quota = (quota_gib as number[]).at(-1);
       const alarm = (bytes as number[]).at(-1);
       for (const clusters of [10, 60, 300]) {
-        const {targets} = plan({clusters}, catalog);
+        const {targets} = plan({clusters, platform: "cluster-api"}, catalog);
         const value = (metric: string) => Number(targets.find((target) => target.metric === metric)?.value);
         expect([value("quota"), value("quota-alarm") * 2 ** 30]).toEqual([quota, alarm]);
       }

@@ -9,7 +9,7 @@ import {buildBom} from "../src/lib/analyses/bom/bom.js";
 import {mergeSettings} from "../src/lib/inputs/scenario/machine-ratio.js";
 import {createSliderTrack} from "../src/lib/inputs/scenario/slider-stops.js";
 import {planBom} from "../src/lib/model/plan/bom-plan.js";
-import {describeProblemForLead} from "../src/lib/notices/summary.js";
+import {describeProblemForLead} from "../src/lib/notices/problems.js";
 import {timedCases} from "./answers/cases.js";
 import {getCatalog} from "./sizing-properties/fleets.js";
 import {onprem} from "./support/priced.js";
@@ -59,7 +59,7 @@ test.each(cases)("a full set of plans takes less than 64 MB for the %s", async (
       const linked = !classes.length && {machines: Math.round((count * machines) / clusters)};
       const stop = mergeSettings(input, {clusters: count, ...linked});
       const {ordered} = plans.prepare(stop, catalog, findHeldServer(stop, last));
-      describeProblemForLead(ordered, catalog);
+      describeProblemForLead(ordered);
       return buildBom(ordered);
     });
     return {plans, boms};

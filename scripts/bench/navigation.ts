@@ -1,11 +1,11 @@
 // Measures the time from a click on a menu link until the next page's headline, with and without prerendering.
 
 import {setTimeout as sleep} from "node:timers/promises";
-import {initialExampleScenario} from "../../src/lib/inputs/scenario/scale-tiers.js";
 import {serveSite} from "../browser.js";
 import {withTab} from "../browser-tab.js";
 import {type BenchmarkResult, getMedian, measureAlternately} from "./measurement.js";
 import {copySite, formatLink, pageScript, type Site} from "./page.js";
+import {xlOnNkp} from "./xl.js";
 
 const PRESS_MS = 80;
 const tour = ["bill", "cost", "layouts"];
@@ -28,7 +28,7 @@ export async function* benchmarkNavigation(sites: readonly Site[], rounds: numbe
     // The probe precedes the page's security policy, which therefore does not apply to it.
     const directory = copySite(site, ".html", (html) => html.replace('<meta charset="utf-8">', (tag) => tag + probe));
     const address = await serveSite(directory, {maxAge: 3_600, immutable: true});
-    links.push(formatLink({...site, address}, "", initialExampleScenario));
+    links.push(formatLink({...site, address}, "", xlOnNkp));
   }
 
   for (const {name, hoverMs, maxRatio} of cases) {

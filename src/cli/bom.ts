@@ -5,7 +5,7 @@ import {joinParagraphs} from "../lib/common/text/format.js";
 import {preventLineBreaks, wrapText} from "../lib/common/text/terminal.js";
 import type {Plan} from "../lib/model/plan/plan.js";
 import {listWarnings} from "../lib/notices/plan-notices.js";
-import {describeProblemForLead} from "../lib/notices/summary.js";
+import {describeProblemForLead} from "../lib/notices/problems.js";
 import {describeTodaysBom, findDifferentFirstOrder, formatBomReport} from "../lib/outputs/bom-text.js";
 import {listFlags} from "../lib/outputs/flags-to-add.js";
 import {buildBomTable} from "../lib/outputs/tables/bom.js";
@@ -16,7 +16,7 @@ import {formatTableCsv} from "../lib/outputs/tables/table.js";
 import {formatTableMarkdown, formatTableText} from "../lib/outputs/tables/text.js";
 import {describeDiskAcceptanceTest} from "../operations/health-check/disk-acceptance.js";
 import type {CliEnvironment, PartialCommandResult} from "./environment.js";
-import {checkBom} from "./fail-on.js";
+import {checkPlan} from "./fail-on.js";
 import {printIgnoredInputs} from "./ignored-inputs.js";
 import {loadScenarioAndPricedCatalog} from "./inputs.js";
 import type {CliInvocation} from "./invocation.js";
@@ -27,11 +27,11 @@ export async function runBomCommand(call: CliInvocation): Promise<PartialCommand
   const {input, catalog} = await loadScenarioAndPricedCatalog(call);
   const forecast = forecastGrowth(input, catalog, today);
   printIgnoredInputs(forecast.current, files);
-  const problem = describeProblemForLead(forecast.plan, catalog);
+  const problem = describeProblemForLead(forecast.plan);
   if (problem) files.log(problem);
 
   const {table: name = command.neededBy ? "purchases" : "bom", format, details, neededBy} = command;
-  const failures = command.failOn ? checkBom(forecast.bomPlan, catalog, call) : [];
+  const failures = checkPlan(() => forecast, call);
   const {opening, over} = reachVerdict(failures, call, command.failOn && (() => forecast));
 
   const builders = {

@@ -16,7 +16,7 @@ import type {OutputFileReader} from "../operations/config/config-file.js";
 import type {ConfigAndAlertGenerationInputs, TargetComponentVersions} from "../operations/config/context.js";
 import {diffConfigFiles, generateConfigFiles} from "../operations/config/files.js";
 import {listConfigNotices, listSizingOnlyConfigNotices} from "../operations/config/notices.js";
-import {OPTIONAL_FILE_GROUP_NAMES} from "../operations/config/optional-files.js";
+import {canUseExternalEtcd, OPTIONAL_FILE_GROUP_NAMES} from "../operations/config/optional-files.js";
 import {generateSizingOnlyConfigFiles} from "../operations/config/sizing-overlays.js";
 import type {DeploymentConfigTables} from "../operations/config/tables.js";
 import {
@@ -84,6 +84,10 @@ export async function runConfigCommand(call: CliInvocation): Promise<PartialComm
   const optionalParts = (command.with ?? []).map((part) =>
     withErrorPrefix("--with", () => parseFlagChoice(OPTIONAL_FILE_GROUP_NAMES, part))
   );
+  if (optionalParts.includes("external-etcd") && !canUseExternalEtcd(clusterPlan))
+    throw new Error(
+      "--with external-etcd cannot be used, because this platform's installer runs etcd on the control plane. Omit it, or use --platform argo-cd"
+    );
   if (diff !== undefined) return diffFolder(diff, context, optionalParts, call);
   if (out !== undefined) return writeFolder(out, context, optionalParts, call);
 

@@ -24,7 +24,7 @@ import {formatForecastCsv, formatPaymentsCsv} from "../lib/outputs/released/grow
 import {formatScheduleCsv} from "../lib/outputs/schedule.js";
 import type {ParsedCommand} from "./arguments.js";
 import type {CliEnvironment, PartialCommandResult} from "./environment.js";
-import {checkForecast} from "./fail-on.js";
+import {checkPlan} from "./fail-on.js";
 import {printIgnoredInputs} from "./ignored-inputs.js";
 import {loadScenarioAndPricedCatalog, resolveMonteCarloSettings} from "./inputs.js";
 import type {CliInvocation} from "./invocation.js";
@@ -44,7 +44,8 @@ export async function runGrowCommand(call: CliInvocation): Promise<PartialComman
 
   const link = formatPlanLink(forecast.bomPlan);
   const report = buildGrowReport(command, forecast, link);
-  const {opening, over} = reachVerdict(checkForecast(forecast, call), call, () => forecast);
+  const failures = checkPlan(() => forecast, call, {months: forecast.months, enforcesDeadline: true});
+  const {opening, over} = reachVerdict(failures, call, () => forecast);
   return typeof report === "string" ? {output: opening + report, over} : {json: report, over};
 }
 

@@ -164,11 +164,13 @@ const placeholders = {
   seed: defaultSimulationSettings.seed,
   conditions: [
     "",
-    "hard: the plan is infeasible or exceeds a hard limit.",
-    "soft: the plan is infeasible or exceeds a hard or soft limit.",
-    "policy: the plan is infeasible or exceeds a hard limit, a soft limit or --policy-cap.",
+    "Every condition fails a plan that cannot be built, does not fit its hosts or has a failing disk. Hosts that an order can extend are no failure, unless they were approved.",
+    "A condition that cannot be checked fails too, if an input would settle it.",
+    "hard: the plan exceeds a hard limit.",
+    "soft: the plan exceeds a hard or soft limit, or the advised round trip.",
+    "policy: the same, or the plan exceeds --policy-cap.",
     "All three also fail if the fleet has outgrown the hardware of an approved plan. In grow and compare, they fail from the deadline of its next order.",
-    "quota: the plan exceeds --quota or a default provider quota. Quotas that cannot be checked are reported but do not cause a failure.",
+    "quota: the plan exceeds --quota or a default provider quota. Quotas that Headroom does not model are only listed.",
     "requirements: in any month, the plan misses --survive, --rto-minutes, --max-blast-radius, --max-rtt-ms, --budget or --total-budget.",
     '"cost>50000": the amortized monthly cost exceeds $50,000.',
     "In plan, bom and compare, only requirements covers later months. The other conditions check the BOM. In grow, they check every month."

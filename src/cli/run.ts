@@ -36,7 +36,7 @@ import {formatMonteCarloResultsCsv, formatSensitivityCsv, formatUncertainParamet
 import {formatMonteCarloReport} from "../lib/outputs/risk-text.js";
 import type {ParsedCommand} from "./arguments.js";
 import {type CliEnvironment, type CommandResult, formatJsonOutput, type PartialCommandResult} from "./environment.js";
-import {checkBom} from "./fail-on.js";
+import {checkPlan} from "./fail-on.js";
 import {isFleetList, readArgumentsOnce, resolveFleetArgument} from "./fleet-argument.js";
 import {printWhetherExistingNodesSuffice, runGrowCommand} from "./grow.js";
 import {printIgnoredInputs} from "./ignored-inputs.js";
@@ -98,9 +98,8 @@ async function runPlan(call: CliInvocation): Promise<PartialCommandResult> {
   const current = bomPlan.today;
   if (call.command.format === "scenario") printIgnoredInputs(current, call.files);
   await printWhetherExistingNodesSuffice(current, catalog, call.files);
-  const {opening, over} = reachVerdict(checkBom(bomPlan, catalog, call), call, () =>
-    forecastGrowth(input, catalog, call.today)
-  );
+  const getForecast = () => forecastGrowth(input, catalog, call.today);
+  const {opening, over} = reachVerdict(checkPlan(getForecast, call), call, getForecast);
   if (call.command.format === "json")
     return {json: buildPlanFile(bomPlan, catalog, call.today, call.command.details), over};
   if (call.command.format === "scenario") {
@@ -181,7 +180,7 @@ async function runCompare(call: CliInvocation, parsed: ParsedCommand): Promise<P
   }
 
   const last = forecasts.at(-1) as GrowthForecast;
-  const failures = checkBom((plans.at(-1) as NamedPlanToCompare).bomPlan, catalog, call, true);
+  const failures = checkPlan(() => last, call, {enforcesDeadline: true});
   const {opening, over} = reachVerdict(failures, lastCall, () => last);
   const hasFailed = over !== "";
   const missed = command.failOn?.requirements ? [] : findForecastMisses(last);

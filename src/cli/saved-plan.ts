@@ -13,7 +13,7 @@ import {findResult, hasSameResult, omitResult} from "../lib/inputs/scenario/save
 import {resolvePriceBookIds} from "../lib/inputs/scenario/scenario.js";
 import {planBom} from "../lib/model/plan/bom-plan.js";
 import {type PreparedScenario, prepareScenario, resolveFleetSize} from "../lib/model/plan/prepare.js";
-import {findKeptSettings, keepPlacement} from "../lib/model/plan/saved-counts.js";
+import {findKeptSettings, keepPlacement, recallClusters} from "../lib/model/plan/saved-counts.js";
 import {listFlags} from "../lib/outputs/flags-to-add.js";
 import {choosesHubs} from "./hub-flags.js";
 import type {CliInvocation} from "./invocation.js";
@@ -40,7 +40,8 @@ export async function openSavedScenario(
   const catalog = isUnchanged ? await call.loadPricedCatalog(saved) : (await withListPrices(saved, call)).catalog;
   const result = findResult(saved, catalog);
   const keepsCount = isUnchanged || !choosesCount(call);
-  const kept = result && findKeptSettings(omitResult(saved), result, catalog);
+  const clusters = result ?? recallClusters(saved, parsed, catalog);
+  const kept = clusters && findKeptSettings(omitResult(saved), clusters, catalog);
   const opened = {...omitResult(saved), ...kept};
 
   if (parsed.earlierRelease) log(await describeRelease(opened, parsed.earlierRelease, call));

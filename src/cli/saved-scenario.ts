@@ -77,9 +77,10 @@ function parseLink(link: string, catalog: Catalog): ScenarioWithAlternatives {
 }
 
 /** Applies --scale-tier to a saved scenario, as the site's Scale tier menu does. */
-export function applyScaleTier(saved: ScenarioInput, {scaleTier, input: {platform}}: ParsedCommand): ScenarioInput {
+export function applyScaleTier(saved: ScenarioInput, {scaleTier, input}: ParsedCommand): ScenarioInput {
   const preset = scaleTierPresets.find(({id}) => id === scaleTier);
   if (!preset) return saved;
   const {machinesPerCluster: _ratio, ...settings} = expandRegionShorthands(saved);
-  return applyScenarioPreset({...settings, ...(platform && {platform})}, preset.input);
+  const {platform, provider} = input;
+  return applyScenarioPreset({...settings, ...(platform && {platform}), ...(provider && {provider})}, preset);
 }

@@ -1,10 +1,12 @@
 // Implements `headroom verify`, the health check that compares a running cluster's measurements with the plan.
 
+import {checkTotalBudget, findRequirementMisses} from "../lib/analyses/designs/assessment/requirements.js";
+import {forecastGrowth} from "../lib/analyses/growth/forecast.js";
 import {escapeMarkdown, joinParagraphs} from "../lib/common/text/format.js";
 import {withErrorPrefix} from "../lib/common/text/parse.js";
 import {wrapText} from "../lib/common/text/terminal.js";
 import {formatMessage} from "../lib/inputs/catalog/messages.js";
-import {deriveBomPlan, planBom, withoutOrder} from "../lib/model/plan/bom-plan.js";
+import {deriveBomPlan, planBom} from "../lib/model/plan/bom-plan.js";
 import {plan} from "../lib/model/plan/plan.js";
 import {describeAssumedScenarioSettings} from "../operations/health-check/assumptions.js";
 import {buildFioCommand, parseFioResults} from "../operations/health-check/fio.js";
@@ -20,6 +22,7 @@ import {
   applyMeasurementsToScenario,
   formatHealthCheckVerdict,
   hasNoComparableMeasurements,
+  listDiskFailures,
   listHealthCheckFailures
 } from "../operations/health-check/verdict.js";
 import {reviewRunningCluster} from "../operations/review.js";
@@ -27,7 +30,7 @@ import {formatClusterReview} from "../operations/review-report.js";
 import {formatFlagName} from "./arguments.js";
 import {formatJsonOutput, type PartialCommandResult} from "./environment.js";
 import {getExitCode} from "./exit-codes.js";
-import {checkToday} from "./fail-on.js";
+import {checkPlan, type Failure} from "./fail-on.js";
 import {printUnusedPrices} from "./ignored-inputs.js";
 import {buildScenarioFromFlagsAndFiles, readScenarioFromFile} from "./inputs.js";
 import type {CliInvocation} from "./invocation.js";
@@ -135,7 +138,14 @@ export async function runVerifyCommand(call: CliInvocation): Promise<PartialComm
 
   // --fail-on uses the measured utilization of a limit if there is one, and otherwise the modeled utilization.
   const modeledLimits = planned.limits.filter(({id}) => limits.every((limit) => limit.id !== id));
-  const failures = checkToday(withoutOrder({...planned, limits: [...limits, ...modeledLimits]}), catalog, call);
+  const months = [{plan: {...planned, limits: [...limits, ...modeledLimits]}}];
+  const forecast = forecastGrowth(fleet, catalog, today);
+  // A health check reports only today's load.
+  const misses = [...findRequirementMisses(months, catalog), ...checkTotalBudget(forecast)];
+  const failures: Failure[] = [
+    ...listDiskFailures(results, tables).map((miss) => ({kind: "design", reason: `slow-disk: ${miss}`}) as const),
+    ...checkPlan(() => forecast, call, {months, misses})
+  ];
   const {opening, over} = reachVerdict(failures, call);
   return {output: formatOutput(opening), over};
 }

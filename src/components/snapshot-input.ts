@@ -12,7 +12,7 @@ import {formatScenarioFile} from "../lib/inputs/scenario/file.js";
 import type {ScenarioChanges} from "../lib/inputs/scenario/forms/form.js";
 import {formatScenarioQuery, parseScenarioQuery} from "../lib/inputs/scenario/link.js";
 import {findResult} from "../lib/inputs/scenario/saved-result.js";
-import {scaleTierPresets} from "../lib/inputs/scenario/scale-tiers.js";
+import {exampleFleets, scaleTierPresets} from "../lib/inputs/scenario/scale-tiers.js";
 import {inferScenarioFromHealthCheckFiles} from "../operations/detected-scenario.js";
 import {
   detectMeasurementFileFormat,
@@ -193,7 +193,9 @@ function readLinkedPlan(catalog: Catalog): ScenarioInput | undefined {
   if (!hasLinkedPlan(readQuery())) return readSitePlan(catalog);
   const input = previewPlan(parseScenarioQuery(readQuery(), catalog).input, catalog);
   const link = formatScenarioQuery(input, catalog);
-  return scaleTierPresets.some((preset) => formatScenarioQuery(preset.input, catalog) === link) ? undefined : input;
+  return [...exampleFleets, ...scaleTierPresets].some((preset) => formatScenarioQuery(preset.input, catalog) === link)
+    ? undefined
+    : input;
 }
 
 /** Returns the changes that reduce a plan to its first region, because a snapshot covers one management cluster. */

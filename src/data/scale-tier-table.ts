@@ -9,7 +9,7 @@ import {scaleTierPresets} from "../lib/inputs/scenario/scale-tiers.js";
 import {findNumericPerformanceTarget} from "../lib/model/demand/targets.js";
 import {planBom} from "../lib/model/plan/bom-plan.js";
 import type {Plan} from "../lib/model/plan/plan.js";
-import {describeInfeasibilityOrExceededLimit} from "../lib/notices/summary.js";
+import {describeDesignProblem} from "../lib/notices/problems.js";
 
 const methods = ["demand", "guide"] as const;
 
@@ -75,11 +75,11 @@ export function buildScaleTierTable(catalog: Catalog): ScaleTierCostRow[] {
   return z.array(rowSchema).length(plans.length).parse(designs.join(hardware).objects());
 }
 
-function summarizeDesign(planned: Plan, catalog: Catalog): Partial<Record<keyof ScaleTierCostRow, unknown>> {
+function summarizeDesign(planned: Plan, _catalog: Catalog): Partial<Record<keyof ScaleTierCostRow, unknown>> {
   const {management, targets, cost} = planned;
   return {
     managementClusters: management.clusters,
-    problem: describeInfeasibilityOrExceededLimit(planned, catalog),
+    problem: describeDesignProblem(planned),
     etcdIops: findNumericPerformanceTarget(targets, "iops"),
     etcdLatencyMs: findNumericPerformanceTarget(targets, "fsync-p99"),
     upfront: cost?.upfront.plan,

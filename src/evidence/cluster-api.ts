@@ -15,7 +15,7 @@ import {etcdMemoryFormula, type ManagementClusterDemand} from "../lib/model/dema
 import {initialReconcileSecondsFormula} from "../lib/model/placement/recovery-time.js";
 import {plan} from "../lib/model/plan/plan.js";
 import {cpuBoundCreationMinutesFormula, workersOverContentionThresholdFormula} from "../lib/model/rollout/creation.js";
-import {labFleetToScenario} from "./lab-fleet.js";
+import {FITTED_CAPI_VERSION, findLabCapiVersion, labFleetToScenario} from "./lab-fleet.js";
 import type {CapiMeasurementRow, CapiRunRow} from "./lab-schemas.js";
 import {
   constant,
@@ -225,7 +225,8 @@ function compareFigure(figure: CapiMeasurementRow, context: RunContext): Measure
 }
 
 function describeRun({clusters, machines, servedVersions, versions}: CapiRunRow): string {
-  const conditions = [servedVersions === 1 && "one API version", versions.includes("Cluster API v1.12") && "v1.12"];
+  const version = findLabCapiVersion(versions);
+  const conditions = [servedVersions === 1 && "one API version", version !== FITTED_CAPI_VERSION && version];
   return [formatCount(clusters, "clusters"), formatCount(machines, "machines"), ...conditions.filter(Boolean)].join(
     ", "
   );

@@ -1,5 +1,6 @@
 // Describes a fleet that the lab measured as a scenario, so that the model can predict its load.
 
+import {capiVersions} from "../lib/inputs/catalog/names.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import type {CapiRunRow} from "./lab-schemas.js";
 
@@ -9,6 +10,13 @@ export type LabFleet = Pick<
   "clusters" | "machines" | "controlPlaneMachines" | "machineDeployments" | "servedVersions"
 > &
   Partial<Pick<CapiRunRow, "versions">>;
+
+/** The Cluster API version of the runs that the coefficients were fitted to. */
+export const FITTED_CAPI_VERSION = "v1.14";
+
+/** Reads the Cluster API version from a run's list of programs. */
+export const findLabCapiVersion = (versions: string): (typeof capiVersions)[number] =>
+  capiVersions.find((version) => versions.includes(`Cluster API ${version}.`)) ?? FITTED_CAPI_VERSION;
 
 /**
  * Converts a lab fleet to a scenario. A fleet that serves one API version is modeled as Cluster API v1.10, with the
@@ -22,7 +30,7 @@ export function labFleetToScenario({
   servedVersions,
   versions = ""
 }: LabFleet): ScenarioInput & {readonly clusters: number; readonly machines: number} {
-  const version = versions.includes("Cluster API v1.12") ? "v1.12" : "v1.14";
+  const version = findLabCapiVersion(versions);
   return {
     clusters,
     machines,

@@ -8,13 +8,13 @@ import {findRemedy} from "../../src/lib/analyses/designs/options/rows.js";
 import {formatUsd} from "../../src/lib/common/text/format.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {createEqualRegions} from "../../src/lib/inputs/scenario/parse.js";
-import {initialExampleScenario} from "../../src/lib/inputs/scenario/scale-tiers.js";
 import {describeClusterCountReason} from "../../src/lib/notices/summary.js";
 import {describeAlternative} from "../../src/lib/outputs/memo.js";
 import {renderSheetSlide} from "../../src/lib/outputs/sheet/slide.js";
 import {formatOptionsSection} from "../../src/lib/outputs/web-page/options.js";
 import {inCities} from "../support/places.js";
 import {buildSheet, getCells, getValues, readSheetCsv} from "../support/sheet.js";
+import {xlOnNkp} from "../support/xl.js";
 import {type OpenPlan, openPlan} from "./user.js";
 
 const TODAY = "2027-01-06";
@@ -167,7 +167,7 @@ describe("a proposal with priced licenses", () => {
 
 describe("the default options", () => {
   test("of the XL example include Centralized, although Regional beats it", async () => {
-    const {rows, defaults} = await openPlan(initialExampleScenario, TODAY).ask("options", "short");
+    const {rows, defaults} = await openPlan(xlOnNkp, TODAY).ask("options", "short");
     const [centralized, regional] = ["Centralized", "Regional"].map((name) =>
       defaults.find((row) => row.name === name)
     );

@@ -14,7 +14,6 @@ import {buildOrderSchedule} from "../../src/lib/analyses/growth/orders/table.js"
 import {computeHostingCost} from "../../src/lib/analyses/queries/hosting-cost.js";
 import {USD} from "../../src/lib/common/text/currency.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
-import {initialExampleScenario} from "../../src/lib/inputs/scenario/scale-tiers.js";
 import {getCapacity} from "../../src/lib/model/plan/capacity.js";
 import {plan} from "../../src/lib/model/plan/plan.js";
 import {summarizeBomTiers} from "../../src/lib/notices/tiers.js";
@@ -22,6 +21,7 @@ import {buildHostingTable, describeHostingVerdict} from "../../src/lib/outputs/h
 import {getCatalog} from "../sizing-properties/fleets.js";
 import {aws, onprem} from "../support/priced.js";
 import {buildSheet, sumCsvRows} from "../support/sheet.js";
+import {xlOnNkp} from "../support/xl.js";
 import {serverCases} from "./cases.js";
 
 const TODAY = "2026-12-30";
@@ -132,7 +132,7 @@ describe("bare metal", () => {
 
 describe("the limits that a fleet reaches first", () => {
   test("include the global tier", () => {
-    expect(findRow(initialExampleScenario, "machines/thanos").runsOut).not.toBeNull();
+    expect(findRow(xlOnNkp, "machines/thanos").runsOut).not.toBeNull();
   });
 
   test("count pods without the headroom, which the usable amount leaves", () => {
@@ -150,7 +150,7 @@ describe("the limits that a fleet reaches first", () => {
 
 describe("a sentence beside the BOM", () => {
   test("does not call a tier needed if the plan leaves it out", () => {
-    const {bomPlan} = forecast({...initialExampleScenario, provider: "metal3"});
+    const {bomPlan} = forecast({...xlOnNkp, provider: "metal3"});
     expect(summarizeBomTiers(bomPlan, onprem).find(({id}) => id === "controllers")).toMatchObject({
       isOn: false,
       why: expect.stringContaining("would cost more")

@@ -1,6 +1,6 @@
 60 clusters on own hosts:
   plan:
-    - "60 clusters and 1,200 machines need one management cluster: 9 VMs, 60 vCPU, 240 GiB RAM. The hardware is sized for growth to 72 clusters and 1,440 machines. Well within all limits. Closest limit: 72 clusters per management cluster vs. an estimated NKP maximum of 1,200."
+    - "60 clusters and 1,200 machines need one management cluster: 9 VMs, 60 vCPU, 240 GiB RAM. The hardware is sized for growth to 72 clusters and 1,440 machines. Well within all limits. Closest limit: the etcd database is 227 MB; the limit is 1,611 MB."
     - This plan costs $105/month on-premises. Licenses are not included. 1 price is overridden.
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
@@ -30,7 +30,7 @@
       - $37/month, amortized, for Prism Central VMs.
       - "Not estimated: workload clusters, licenses, software support and staff."
     risks:
-      - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 1.5 h). With “Several with failover” (+$106/month; +$14,200 in 3-year TCO, including growth), the others take over in about 41 min without new hardware."
+      - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 1.5 h). With “Several with failover” (+$365/month; +$14,200 in 3-year TCO, including growth), the others take over in about 41 min without new hardware."
     openIssues:
       - Reserve surge capacity for 144 machines on your workload hosts. A controller upgrade on mc1 can roll all of its clusters at once.
       - CAPX v1.10 requires Prism Central 7.5 and Prism Element 7.5 or later.
@@ -230,7 +230,7 @@
     - Hardware,vCPU,,60,120
     - Hardware,RAM (GiB),,240,480
     - Hardware,Disk (GiB),,1200,2400
-    - Runway,Can manage,,"1,200 clusters","1,200 clusters"
+    - Runway,Can manage,,"1,046 clusters","1,046 clusters"
     - Runway,Next management cluster,,After December 2029,After December 2029
     - Requirements and risks,Meets the requirements,,Yes,Yes
     - Requirements and risks,Blast radius,,100% of the fleet,50% of the fleet
@@ -245,17 +245,17 @@
   steps:
     - "3 control plane nodes (at least 4 vCPU and 16 GiB each) and 6 workers. Total: 9 nodes, 60 vCPU and 240 GiB RAM."
     - Use SSD storage with 500 IOPS and a WAL fsync p99 below 10 ms.
-    - Set the quota to 8 GiB. The expected database size is 227.22 MB. You do not need to configure auto-compaction, because the API server compacts etcd every 5 minutes.
+    - Set the quota to 2 GiB. The expected database size is 227.22 MB. You do not need to configure auto-compaction, because the API server compacts etcd every 5 minutes.
     - Your Prism Central instances must support 1,440 VMs in total. The BOM lists their sizes.
     - "The plan needs these core controller settings: 100 QPS, and a concurrency of 10 for clusters and 10 for machines. The generated files set any flags that Cluster API v1.12 needs. If you raise QPS, keep burst at twice the QPS. Lengthen the sync period if a controller cannot catch up within it. Add resource requests and limits, because the upstream manifests define none."
     - CAPX fails to start if it is given an unknown flag. Its only concurrency flag is --max-concurrent-reconciles.
     - Create 10 at a time, with a 300 s pause between batches, until you have 72 clusters. This takes 8 batches.
-    - "Pause and investigate if any of these thresholds is exceeded: etcd database size of 6 GiB, reconcile p99 of 30 s, mutating request p99 of 1,000 ms, or queue depth of 50."
-    - Record the scale reached, the time taken and the resource that came closest to its limit. At full scale, the plan expects that resource to be at 6% of its limit.
+    - "Pause and investigate if any of these thresholds is exceeded: etcd database size of 1.5 GiB, reconcile p99 of 30 s, mutating request p99 of 1,000 ms, or queue depth of 50."
+    - Record the scale reached, the time taken and the resource that came closest to its limit. At full scale, the plan expects that resource to be at 14% of its limit.
     - Run clusterctl move on one namespace at a time. Large namespaces take longer, because clusterctl is capped at 20 QPS (500 QPS in v1.13.4 and later).
     - Manage your 72 clusters with Flux or Argo CD.
     - Use PagerDuty, Opsgenie or a similar service. Page for critical alerts, but not for warnings.
-    - Show object counts, etcd size vs. its 8 GiB quota, reconcile p99, queue depth and API latency.
+    - Show object counts, etcd size vs. its 2 GiB quota, reconcile p99, queue depth and API latency.
   checks:
     - Below 2 s.
     - This plan requires 500 IOPS for the etcd disks. The NKP scaling guide recommends more than 5,000 for the Large scale tier and above.
@@ -264,7 +264,7 @@
     - DNS can handle the load of 1,440 machines.
     - NTP runs on every node.
     - The controllers are tuned for the scale tier, and the installed versions support every flag.
-    - The quota is set to 8 GiB. The API server handles compaction.
+    - The quota is set to 2 GiB. The API server handles compaction.
     - kubectl get flowschema lists cluster-api and cluster-api-leases, and controller requests match these FlowSchemas.
     - Confirm that metrics are collected, and send a test alert.
     - Test a restore, not just the backup.
@@ -273,7 +273,7 @@
     - Below 80% of the CPU limit, if a limit is set.
     - Below 80% of the memory limit.
     - No containers are OOMKilled.
-    - Below 6 GiB (75% of the quota). The expected size is 227.22 MB.
+    - Below 1.5 GiB (75% of the quota). The expected size is 227.22 MB.
     - Below 10 ms. The NKP scaling guide's 25 ms is too high for fsync; it is etcd's target for backend commits.
     - No more than 3 leader changes in 10 minutes.
     - The output of etcdctl alarm list is empty.
@@ -282,7 +282,7 @@
     - Below 5 min. This plan assumes 60 s.
     - Utilization is below 80%.
     - The plan is for 72 clusters and 1,440 machines.
-    - "Expected bottleneck: Workload clusters per NKP management cluster."
+    - "Expected bottleneck: etcd database size."
     - Export them before the 15-day retention period ends.
     - Update this plan with the measured counts.
     - The Limits page shows the next bottleneck.
@@ -308,7 +308,7 @@
   workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 700 clusters in two regions of AWS:
   plan:
-    - "The plan for 700 clusters and 14,000 machines has 2 management clusters in 2 regions: 8 × m6a.2xlarge and 6 × m6a.xlarge, totaling 88 vCPU and 352 GiB RAM. The hardware is sized for growth to 767 clusters and 15,340 machines. Well within all limits. Closest limit: 7,680 Machine objects vs. a maximum of 26,000 tested with one served API version."
+    - "The plan for 700 clusters and 14,000 machines has 2 management clusters in 2 regions: 8 × m6a.2xlarge and 6 × m6a.xlarge, totaling 88 vCPU and 352 GiB RAM. The hardware is sized for growth to 767 clusters and 15,340 machines. Well within all limits. Closest limit: 7,680 Machine objects vs. a maximum of 27,000 tested with Cluster API v1.15."
     - This plan costs $3,347/month on AWS. Licenses are not included. Instances run in us-east-1 and eu-west-1 (on demand).
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
@@ -341,7 +341,7 @@
       - "Now: Launch 6 × m6a.xlarge and 8 × m6a.2xlarge. This covers the 767 clusters of the first purchase period"
       - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,612 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Repeat the regional requests in every other region. Workers are assumed to have 8 vCPU. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
       - "By June 2027: Order 2 × m6a.2xlarge, and 6 × m6a.2xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in September 2027, at 792 workload clusters. That is within the purchase period that starts in June 2027. This order is sized for growth to 840 clusters (December 2027)"
-      - "By June 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in July 2029, at 1,112 workload clusters. This order is sized for growth to 1,210 clusters (December 2029)"
+      - "By June 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in September 2029, at 1,144 workload clusters. That is within the purchase period that starts in June 2029. This order is sized for growth to 1,210 clusters (December 2029)"
     warnings: []
     missesRequirements: false
     warnsOfRisk: false
@@ -360,6 +360,7 @@
       - Raise Kyverno's memory limits to the values in the generated configuration. The BOM budgets 0.49 GiB per management cluster for typical usage. Policies that match all objects can raise usage to 1.03 GiB, which exceeds the default limit in the Helm chart.
       - CPU and memory for Argo CD are extrapolated. Benchmarks cover up to 300 objects per management cluster, and this plan has 7,680.
       - Argo CD needs about 44 min to sync all applications. It is limited by CPU, so spare cores on the workers shorten this.
+      - Test CAPA v2.13 with Cluster API v1.15 before you rely on it. The provider was built against v1.13, which receives few or no fixes. The plan uses v1.15 because both versions support the v1beta1 contract.
       - Upgrade CAPA v2.13 to a newer release before you install Cluster API v1.16 (expected in April 2027). Cluster API v1.16 drops the v1beta1 contract, which CAPA v2.13 implements.
       - The Cluster API provider for AWS has not been benchmarked. The plan counts the provider's custom resources, but their sizes and the controller's polling rate have not been measured. Controller CPU and memory are extrapolated from benchmarks of another provider (Metal3).
       - "All excluded costs: workload clusters; backups; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage API charges for Thanos queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; storage for container images and repositories."
@@ -455,7 +456,7 @@
             value: Newest
             isDefault: true
           - label: Cluster API version
-            value: v1.13
+            value: v1.15
             isDefault: true
           - label: Sync period
             value: 10 min
@@ -560,7 +561,7 @@
     - Hardware,vCPU,,64,88,128
     - Hardware,RAM (GiB),,416,352,832
     - Hardware,Disk (GiB),,850,1400,1700
-    - Runway,Can manage,,"1,300 clusters","2,600 clusters","1,300 clusters"
+    - Runway,Can manage,,"1,350 clusters","2,700 clusters","1,350 clusters"
     - Runway,Next management cluster,,After December 2029,After December 2029,After December 2029
     - Requirements and risks,Meets the requirements,,Yes,Yes,Yes
     - Requirements and risks,Blast radius,,100% of the fleet,50% of the fleet,50% of the fleet
@@ -573,7 +574,7 @@
     - "If all of eu-west-1 fails, 383 workload clusters go down, and the other 384 remain managed. To manage the rebuilt clusters, the rest of the management plane needs more hardware in us-east-1: 6 × m6a.2xlarge to replace 3 × m6a.xlarge (+$1,159/month amortized)."
   layouts:
     - Each region manages its own workload clusters
-  rollout: "Creating 767 clusters takes 7.5 h. This estimate is based on the largest management cluster, which manages 384 of them. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: control plane CPU (1.7 h) and the Cluster API v1.13 client rate limit (1.6 h). A fleet upgrade takes between 6.4 h and 8.5 h, so it may overrun the 8-hour window. Time estimates assume that AWS provisions 10 machines at a time and takes 35 s per machine (range: 30 s to 40 s). You can change both values in Settings."
+  rollout: "Creating 767 clusters takes 7.5 h. This estimate is based on the largest management cluster, which manages 384 of them. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: control plane CPU (1.7 h) and the Cluster API v1.15 client rate limit (1.6 h). A fleet upgrade takes between 6.4 h and 8.5 h, so it may overrun the 8-hour window. Time estimates assume that AWS provisions 10 machines at a time and takes 35 s per machine (range: 30 s to 40 s). You can change both values in Settings."
   steps:
     - "This plan has 2 management clusters. The largest manages 384 clusters and 7,680 machines. Regions: us-east-1 and eu-west-1."
     - The largest management cluster requires 23,040 addresses, three per machine. Networks must not overlap.
@@ -684,6 +685,7 @@
       - Raise Kyverno's memory limits to the values in the generated configuration. The BOM budgets 0.46 GiB per management cluster for typical usage. Policies that match all objects can raise usage to 0.9 GiB, which exceeds the default limit in the Helm chart.
       - CPU and memory for Argo CD are extrapolated. Benchmarks cover up to 300 objects per management cluster, and this plan has 3,280.
       - Argo CD needs about 28 min to sync all applications. It is limited by CPU, so spare cores on the workers shorten this.
+      - Test CAPZ v1.26 with Cluster API v1.15 before you rely on it. The provider was built against v1.13, which receives few or no fixes. The plan uses v1.15 because both versions support the v1beta1 contract.
       - Upgrade CAPZ v1.26 to a newer release before you install Cluster API v1.16 (expected in April 2027). Cluster API v1.16 drops the v1beta1 contract, which CAPZ v1.26 implements.
       - The Cluster API provider for Azure has not been benchmarked. The plan counts the provider's custom resources, but their sizes and the controller's polling rate have not been measured. Controller CPU and memory are extrapolated from benchmarks of another provider (Metal3).
       - The HyperShift operator reconciles 10 clusters at a time. Its reconciliation time is not included in the provisioning estimate.
@@ -779,7 +781,7 @@
             value: Newest
             isDefault: true
           - label: Cluster API version
-            value: v1.13
+            value: v1.15
             isDefault: true
           - label: Sync period
             value: 10 min
@@ -943,4 +945,4 @@
     - '{"name":"Oracle Cloud","book":"oci","moves":"The management plane moves to Oracle Cloud; workload clusters stay","changes":{"priceBook":"oci"},"commitment":"on-demand","isLeading":false}'
   next: 2
   workload: "A cluster with 6 nodes is well within all limits. With 180 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /21 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
-measured: "Typical error: 3.5% on our benchmarks, 18% on third-party measurements. The worst prediction is 3× too low on our benchmarks, and 38× too low on third-party measurements. The predicted range misses 5 of our 538 measurements that have one, and 9 of 74 from third parties."
+measured: "Typical error: 3.8% on our benchmarks, 18% on third-party measurements. The worst prediction is 3× too low on our benchmarks, and 38× too low on third-party measurements. The predicted range misses 5 of our 566 measurements that have one, and 9 of 74 from third parties."

@@ -1,7 +1,7 @@
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
 import {getExitCode} from "../../src/cli/exit-codes.js";
-import {describeCostLimitFailure} from "../../src/cli/fail-on.js";
+import {commandLine} from "../support/cli-files.js";
 import {helpText} from "../support/help.js";
 
 describe("exit codes", () => {
@@ -23,26 +23,17 @@ describe("exit codes", () => {
   });
 });
 
-const month = {low: 80, plan: 100, high: 120};
-const unpriced = [
-  {lineId: "mc1-etcd", region: "eu", message: "mc1-etcd is not priced: choose larger hosts.", field: "prices"}
-] as const;
-
 describe("monthly cost limit check", () => {
-  test("fails only if the cost exceeds the limit", () => {
-    expect(describeCostLimitFailure({month, unpriced: []}, 100)).toBeUndefined();
-    expect(describeCostLimitFailure({month, unpriced: []}, 99)).toBe("$100/month exceeds the limit of $99/month");
-    expect(describeCostLimitFailure({month, unpriced}, 99)).toBe("$100/month exceeds the limit of $99/month");
+  const plan = "plan --clusters 20 --format json";
+
+  test("fails only if the cost exceeds the limit", async () => {
+    const usd = JSON.parse((await commandLine(plan)).output).summary.amortizedMonthlyUsd;
+    expect((await commandLine(`${plan} --fail-on cost>${Math.ceil(usd)}`)).over).toBe("");
+    expect((await commandLine(`${plan} --fail-on cost>99`)).over).toMatch(/exceeds the limit of \$99\/month$/);
   });
 
-  test("reports that it cannot check the limit if a BOM item has no price", () => {
-    expect(describeCostLimitFailure({month, unpriced}, 100)).toBe(
-      "cannot check the limit of $100/month because 1 BOM item has no price: mc1-etcd is not priced: choose larger hosts"
-    );
-  });
-
-  test("is skipped without a limit or without a cost", () => {
-    expect(describeCostLimitFailure({month, unpriced}, undefined)).toBeUndefined();
-    expect(describeCostLimitFailure(undefined, 99)).toBeUndefined();
+  test("fails if a BOM item has no price", async () => {
+    const {over} = await commandLine(`${plan} --provider aws --pool control-plane=3:256x4096 --fail-on cost>99999`);
+    expect(over).toContain("no-price");
   });
 });

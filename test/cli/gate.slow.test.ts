@@ -4,7 +4,7 @@ import {range} from "d3-array";
 import {csvParse} from "d3-dsv";
 import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {checkApproval} from "../../src/cli/approval-check.js";
+import {listApprovalProblems} from "../../src/lib/analyses/decision/approval-problems.js";
 import {findUrgentOrder} from "../../src/lib/analyses/growth/approval-status.js";
 import {approvePlan} from "../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth, type GrowthForecast} from "../../src/lib/analyses/growth/forecast.js";
@@ -122,7 +122,7 @@ const growthPatterns: ScenarioInput[] = [
 const forecast = (input: ScenarioInput, today: string): GrowthForecast =>
   forecastGrowth(input, getCatalog(input), today);
 
-const fails = (reopened: GrowthForecast): boolean => checkApproval(reopened, true, () => {}).length > 0;
+const fails = (reopened: GrowthForecast): boolean => listApprovalProblems(reopened, true).length > 0;
 
 test("keeps failing if a larger fleet's nodes pack better onto the same servers", () => {
   const input: ScenarioInput = {

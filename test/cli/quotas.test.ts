@@ -1,9 +1,9 @@
 import {describe, expect, test} from "vitest";
 import {parseArguments} from "../../src/cli/arguments.js";
-import {checkBom} from "../../src/cli/fail-on.js";
+import {checkPlan} from "../../src/cli/fail-on.js";
 import {runCliCommand} from "../../src/cli/run.js";
+import {forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
-import {planBom} from "../../src/lib/model/plan/bom-plan.js";
 import {cliFiles} from "../support/cli-files.js";
 import {catalog} from "../support/library.js";
 
@@ -11,33 +11,31 @@ import {catalog} from "../support/library.js";
 const azureFleet = {provider: "azure", priceBook: "onprem", clusters: 3, machines: 18, sizedFor: "today"} as const;
 
 describe("quota checks", () => {
-  test.each<[ScenarioInput, failure: string, message: RegExp]>([
+  const unknown = (id: string) =>
+    `${id}: The plan requires 108 vCPU${id.includes("family") ? " for your VM family" : ""}, and your quota is unknown. Enter it with --quota ${id}=N`;
+  test.each<[ScenarioInput, failures: string[], message: RegExp]>([
     [
       azureFleet,
-      "azure/vcpu (Ask Azure for an increase to 108 vCPU)",
-      /quotas\. Not checked: azure\/family-vcpu \(requires 108 vCPU/
+      ["azure/vcpu: Ask Azure for an increase to 108 vCPU", unknown("azure/family-vcpu")],
+      /^Checked \d+ quotas\.$/
     ],
     [
-      {...azureFleet, quota: {"azure/vcpu": 107}},
-      "azure/vcpu (Ask Azure for an increase to 108 vCPU (currently 107))",
-      /Not checked/
+      {...azureFleet, quota: {"azure/vcpu": 107, "azure/family-vcpu": 108}},
+      ["azure/vcpu: Ask Azure for an increase to 108 vCPU (currently 107)"],
+      /^Checked \d+ quotas\.$/
     ],
-    [{...azureFleet, quota: {"azure/vcpu": 108, "azure/family-vcpu": 108}}, "", /^Checked \d+ quotas\.$/],
-    [
-      {...azureFleet, ownNodes: {workloadClusters: 3}},
-      "",
-      /Not checked: azure\/vcpu \(requires 108 vCPU; pass your quota with --quota/
-    ],
-    [{provider: "metal3"}, "", /^No metal3 quotas were checked\.$/]
-  ])("--fail-on quota reports exceeded and unchecked quotas for %j", (input, failure, message) => {
+    [{...azureFleet, quota: {"azure/vcpu": 108, "azure/family-vcpu": 108}}, [], /^Checked \d+ quotas\.$/],
+    [{...azureFleet, ownNodes: {workloadClusters: 3}}, ["azure/vcpu", "azure/family-vcpu"].map(unknown), /^Checked/],
+    [{provider: "metal3"}, [], /^No metal3 quotas were checked\.$/]
+  ])("--fail-on quota reports exceeded and unknown quotas for %j", (input, failures, message) => {
     const messages: string[] = [];
     const call = {
       command: {failOn: {quota: true}},
       files: {log: (line: string) => messages.push(line)},
       today: "2026-11-22"
     } as const;
-    const reasons = checkBom(planBom(input, catalog), catalog, call).map(({reason}) => reason);
-    expect(reasons.join("; ")).toBe(failure);
+    const reasons = checkPlan(() => forecastGrowth(input, catalog, call.today), call).map(({reason}) => reason);
+    expect(reasons).toEqual(failures);
     expect(messages.join()).toMatch(message);
   });
 

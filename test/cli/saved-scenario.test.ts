@@ -7,10 +7,14 @@ const resolve = async (...flags: string[]) =>
   JSON.parse(await commandOutput(["plan", "--format", "scenario", ...flags]));
 
 describe("--scale-tier", () => {
-  test("replaces the eight flags of the site's example", async () => {
+  test("stands for the flags of its fleet and its pools", async () => {
     const flags =
       "--clusters 1800 --machines 45000 --regions us-west,us-east,eu --etcd-nodes dedicated --observability-nodes dedicated --fleet-controller true --centralize-metrics true --sized-for first-order";
-    expect(await resolve("--scale-tier", "XL")).toEqual(await resolve(...flags.split(" ")));
+    const onArgoCd = ["--platform", "argo-cd"];
+    expect(await resolve("--scale-tier", "XL", ...onArgoCd)).toEqual(await resolve(...flags.split(" "), ...onArgoCd));
+    // NKP cannot build dedicated etcd.
+    const withoutEtcd = flags.replace(" --etcd-nodes dedicated", "");
+    expect(await resolve("--scale-tier", "XL")).toEqual(await resolve(...withoutEtcd.split(" ")));
   });
 
   test("replaces a saved fleet, keeps its other settings and yields to flags", async () => {

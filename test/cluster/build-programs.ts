@@ -8,6 +8,9 @@ import {downloadHetznerSource} from "../crds/hetzner-source.js";
 const MIN_FREE_GIB = 4;
 
 const LAB_ONLY_PROGRAMS: readonly GoProgramName[] = [
+  "core-v1.15",
+  "cabpk-v1.15",
+  "kcp-v1.15",
   "core-v1.12",
   "cabpk-v1.12",
   "kcp-v1.12",

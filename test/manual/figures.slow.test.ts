@@ -124,7 +124,7 @@ const edits: Readonly<Record<string, readonly Edit[]>> = {
   "README.md": [
     quoteSamples("npm run --silent headroom --", /^Bill of materials.*?\n(?=\n)/ms),
     quoteTotals("bom examples/fleet.csv", "The BOM has # VMs with # vCPU, and costs #/month to run on existing hosts"),
-    quoteTotals("bom --scale-tier xl", "The BOM has # VMs with # vCPU, and costs #/month to run."),
+    quoteTotals("bom --scale-tier xl --platform argo-cd", "The BOM has # VMs with # vCPU, and costs #/month to run."),
     quoteTypicalErrors
   ],
   "docs/overrides.md": [quoteSamples("headroom", /^ +RAM .*?\n(?=\n)|^VMs per[^\n]*\n/ms)],

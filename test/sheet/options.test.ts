@@ -17,10 +17,10 @@ import {formatHostingTitle, listHostingChoices} from "../../src/lib/analyses/des
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {removeRegion, renameRegion} from "../../src/lib/inputs/scenario/forms/region-edits.js";
 import {applyLegacyDefaults} from "../../src/lib/inputs/scenario/legacy-defaults.js";
-import {initialExampleScenario} from "../../src/lib/inputs/scenario/scale-tiers.js";
 import {completeScenario} from "../../src/lib/inputs/scenario/scenario.js";
 import {HYPERVISOR_LICENSE_PRICE_ID} from "../../src/lib/model/cost/licenses.js";
 import {catalog} from "../support/library.js";
+import {xlOnNkp} from "../support/xl.js";
 import {at, books, context, getKey, getTco} from "./plans.js";
 
 const plan: ScenarioInput = {
@@ -181,14 +181,14 @@ describe("renaming a region of the example", () => {
     store.set(renameRegion("us-east", "Site B", completeScenario(store.value, catalog)));
 
   test("keeps its shared failover", () => {
-    const shared = {...initialExampleScenario, layout: "regional", survive: "region", placement: "balanced"} as const;
+    const shared = {...xlOnNkp, layout: "regional", survive: "region", placement: "balanced"} as const;
     const store = new ScenarioStore(catalog, shared);
     rename(store);
     expect(getTco(store.value)).toBe(getTco(shared));
   });
 
   test("keeps its price on AWS", () => {
-    const onAws = {...initialExampleScenario, priceBook: "aws"} as const;
+    const onAws = {...xlOnNkp, priceBook: "aws"} as const;
     const store = new ScenarioStore(catalog, onAws);
     store.set(renameRegion("eu", "Site C", completeScenario(onAws, catalog)));
     expect(getTco(store.value)).toBe(getTco(onAws));

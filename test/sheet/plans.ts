@@ -7,11 +7,11 @@ import {forecastGrowth, type GrowthForecast} from "../../src/lib/analyses/growth
 import {withPriceBooks} from "../../src/lib/inputs/catalog/catalog-prices.js";
 import type {Catalog} from "../../src/lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
-import {initialExampleScenario} from "../../src/lib/inputs/scenario/scale-tiers.js";
 import {resolvePriceBookIds} from "../../src/lib/inputs/scenario/scenario.js";
 import {prepareScenario} from "../../src/lib/model/plan/prepare.js";
 import {catalog} from "../support/library.js";
 import {catalogs} from "../support/priced.js";
+import {xlOnNkp} from "../support/xl.js";
 
 export const today = getTodayIsoDate();
 export const books = Object.values(catalogs).flatMap(({prices}) => prices ?? []);
@@ -71,7 +71,7 @@ export const table = (names: string[], clusters: number) =>
   ]);
 
 export const plans: Record<string, ScenarioInput> = {
-  xl: initialExampleScenario,
+  xl: xlOnNkp,
   servers: {clusters: 150, machines: 3_300, provider: "vsphere", hosts: "new", ...at("Frankfurt", "Dublin")},
   table: {
     classes: table(["Frankfurt", "Dallas", "Sydney"], 30),

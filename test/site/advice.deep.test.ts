@@ -3,9 +3,9 @@
 import {describe, expect, test} from "vitest";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {formatScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
-import {initialExampleScenario} from "../../src/lib/inputs/scenario/scale-tiers.js";
 import {mutual} from "../support/fleet-tables.js";
 import {catalog} from "../support/library.js";
+import {xlOnNkp} from "../support/xl.js";
 import {goTo, readText, settingsInAddress, visit} from "./browser.js";
 import {revealSection, waitForCurrentResults} from "./rendering.js";
 import {readSelected, readTcos, SHEET_WAIT} from "./sheet.js";
@@ -40,7 +40,7 @@ describe("the Mutual plan", () => {
 });
 
 test("a shared failover is recommended on the Overview, and ends with the requirement", async () => {
-  const {page, problems} = await visit(toQuery({...initialExampleScenario, machines: 58_500, survive: "region"}));
+  const {page, problems} = await visit(toQuery({...xlOnNkp, machines: 58_500, survive: "region"}));
   await page.getByRole("button", {name: "Switch to Regional with shared failover"}).click({timeout: 60_000});
   await expect.poll(() => settingsInAddress(page).placement).toBe("balanced");
 

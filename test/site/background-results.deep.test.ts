@@ -3,8 +3,8 @@
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
 import {formatScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
-import {initialExampleScenario} from "../../src/lib/inputs/scenario/scale-tiers.js";
 import {catalog} from "../support/library.js";
+import {xlOnNkp} from "../support/xl.js";
 import {chooseFromFileMenu, choosePreset, enter, goTo, visit} from "./browser.js";
 import {getBox, revealSection, waitForCurrentResults, waitUntilStable} from "./rendering.js";
 import {readColumns} from "./sheet.js";
@@ -174,7 +174,7 @@ describe("a much cheaper design", () => {
   test("is offered under the headline without scrolling, until it is applied", async () => {
     // The survivors can share a lost region, which takes less reserve than the nearest one needs alone.
     const {page, problems} = await visit(
-      formatScenarioQuery({...initialExampleScenario, machines: 58_500, survive: "region"}, catalog),
+      formatScenarioQuery({...xlOnNkp, machines: 58_500, survive: "region"}, catalog),
       laptop
     );
     const offer = page.locator(".design-offer").first();

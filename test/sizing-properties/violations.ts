@@ -13,8 +13,8 @@ import {scaleScenarioToClusterCount} from "../../src/lib/model/placement/fleet-s
 import {withoutOrder} from "../../src/lib/model/plan/bom-plan.js";
 import {hasOwnedPools} from "../../src/lib/model/plan/existing-design.js";
 import type {Plan} from "../../src/lib/model/plan/plan.js";
-import {listInfeasibilityReasons, listNotices} from "../../src/lib/notices/plan-notices.js";
-import {describeExceededLimit} from "../../src/lib/notices/summary.js";
+import {listNotices} from "../../src/lib/notices/plan-notices.js";
+import {listBlockers} from "../../src/lib/notices/problems.js";
 import {catalogs} from "../support/priced.js";
 import {type Fleet, getCatalog, planFleet, planScenario} from "./fleets.js";
 
@@ -27,7 +27,7 @@ function meetsLimitsAndRequirements(planned: Plan): boolean {
   return (
     planned.limits.every(({needs, demand, usable, withoutFlags}) => !needs || withoutFlags || demand <= usable) &&
     planned.demand.managementClusters.every(({clusters}) => clusters <= 3_619) && // Red Hat's largest benchmark
-    !listInfeasibilityReasons(planned).length &&
+    !listBlockers(planned).map(({reason}) => reason).length &&
     !requirementWarnings.some((code) => hasNotice(planned, code))
   );
 }
@@ -84,7 +84,7 @@ export function findViolationsOfAutomaticDesign(fleet: Fleet): string[] {
   // A fleet that needs more than the most management clusters exceeds a limit, and its plan says so.
   const {clusters, environments} = planned.management;
   const counts = environments?.map(({ids}) => ids.length) ?? [clusters];
-  const isReported = counts.includes(MAX_COUNT) && describeExceededLimit(planned.limits) !== "";
+  const isReported = counts.includes(MAX_COUNT) && planned.limits.some(({status}) => status === "over");
   return [planned.evaluation, fixDesign(planned)(fleet.clusters)]
     .flatMap(({violations: {placement, limits, pools}}) => [...placement, ...(isReported ? [] : limits), ...pools])
     .map((violation) => JSON.stringify(violation));

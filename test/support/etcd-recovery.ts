@@ -124,7 +124,7 @@ export function recoveryTests(version: string, programs: () => Promise<EtcdProgr
 /** Prepares three members on loopback, and a runner that points the generated scripts at them. */
 async function threeMembers(workspace: LabWorkspace, version: string, {etcd, etcdctl, restores}: EtcdPrograms) {
   const {folder} = workspace;
-  const files = everyFile(fleetContextFor({clusters: 900, basis: "guide"}, {etcd: version}));
+  const files = everyFile(fleetContextFor({clusters: 900, basis: "guide", platform: "cluster-api"}, {etcd: version}));
   const members = await Promise.all(
     MEMBERS.map(async (name): Promise<Member> => {
       const client = `http://127.0.0.1:${await reserveFreePort()}`;

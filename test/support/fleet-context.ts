@@ -61,7 +61,7 @@ function contexts(): Named[] {
   return [
     ...scenarioPresets.map(({id, input}) => ({name: id, context: fleetContextFor(input)})),
     {name: "shards", context: fleetContextFor({clusters: 400, machines: 9_000, layout: "sharded"})},
-    {name: "etcd of its own", context: fleetContextFor({clusters: 900, basis: "guide"})},
+    {name: "etcd of its own", context: fleetContextFor({clusters: 900, basis: "guide", platform: "cluster-api"})},
     {name: "classes", context: fleetContextFor({classes})},
     {name: "awkward names", context: fleetContextFor({clusters: 900, regions: awkwardRegions()})},
     ...providers.flatMap(providerCases)

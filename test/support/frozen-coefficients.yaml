@@ -58,6 +58,7 @@ rules.csv:
   flux-source-share: {value: 10}
   azure-subnet-share: {value: 25}
   no-conversion-factor: {value: 2}
+  etcd-default-quota: {value: 8} # so that NKP reaches the other limits. etcd-quota.test.ts reads the live value
   etcd-request-size: {value: 1.5}
   flux-helm-release-seconds: {value: 0.49}
   flux-change-seconds: {value: 0.46}
@@ -303,6 +304,7 @@ demand/constants.csv:
   cabpk-memory-per-cluster-to-v1.4: {likely: 0.01, high: 0.1}
   cabpk-memory-per-machine: {low: 0.023, likely: 0.034, high: 0.055}
   cabpk-older-cache: {low: 1.3, likely: 1.5, high: 1.7}
+  core-newer-cache: {low: 1, likely: 1, high: 1}
   manager-memory-at-rest: {low: 0.6, likely: 0.71, high: 0.9}
   memory-per-busy-cluster: {low: 0.6, likely: 0.8, high: 2.2}
   busy-clusters: {low: 50, likely: 100, high: 100}
@@ -500,6 +502,7 @@ demand/io.csv:
 
 demand/largest-runs.csv:
   machine: {objects: 26000}
+  machine-v1.15: {objects: 26000}
   argo-cd: {objects: 50000}
   fleet: {objects: 25000}
   ocm: {objects: 35000}

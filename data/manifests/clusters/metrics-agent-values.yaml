@@ -20,9 +20,13 @@ kubeScheduler:
 # Without this interval, the chart scrapes the containers every 10 seconds.
 kubelet:
   serviceMonitor:
+    ((if isNkp)):
+      enabled: false
     interval: ((interval))
 ((if isNkp)): # NKP can run its own copy of this chart, whose operator and host port must stay separate.
   prometheusOperator:
+    kubeletService: # NKP's Prometheus would scrape every kubelet again through a second Service
+      enabled: false
     extraArgs:
       - --controller-id=metrics-agent
   prometheus-node-exporter:
@@ -35,15 +39,29 @@ prometheus:
     annotations:
       operator.prometheus.io/controller-id: metrics-agent
   prometheusSpec:
-    ((if isNkp)): # NKP's Service for the kubelets would make the agent scrape them twice.
-      scrapeClasses:
-        - name: own-services
-          default: true
-          relabelings:
-            - action: drop
-              sourceLabels:
-                - __meta_kubernetes_service_name
-              regex: kube-prometheus-stack-kubelet
+    ((if isNkp)): # The kubelets are found by node, and get the labels and the filters of the chart's ServiceMonitor.
+      additionalScrapeConfigs:
+        - ((each kubeletPaths)):
+            job_name: kubelet((path))
+            metrics_path: ((path))
+            scheme: https
+            honor_labels: true
+            authorization:
+              credentials_file: /var/run/secrets/kubernetes.io/serviceaccount/token
+            tls_config: # a kubelet's certificate is self-signed
+              insecure_skip_verify: true
+            kubernetes_sd_configs:
+              - role: node
+            relabel_configs:
+              - target_label: job
+                replacement: kubelet
+              - source_labels: [__address__]
+                target_label: instance
+              - source_labels: [__meta_kubernetes_node_name]
+                target_label: node
+              - source_labels: [__metrics_path__]
+                target_label: metrics_path
+            metric_relabel_configs: ((drops))
     additionalArgs: # keeps unsent samples for as long as the receiver accepts them
       - name: storage.agent.retention.max-time
         value: ((outageHours))h

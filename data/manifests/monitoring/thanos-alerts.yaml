@@ -19,6 +19,17 @@ spec:
           annotations:
             summary: A Thanos compactor has halted
             description: Compaction and retention have stopped. Fix the error in the pod log, then restart the pod.
+        # Source: Thanos, docs/operating/compactor-backlog.md. A large compaction can keep the queue busy for a day.
+        - alert: ThanosCompactorBacklog
+          expr: |-
+            min by (pod) (min_over_time(thanos_compact_todo_compactions{cluster=""}[1d]))
+              > (min by (pod) (min_over_time(thanos_compact_todo_compactions{cluster=""}[1d] offset 1d)) > 0)
+          for: 1h
+          labels:
+            severity: warning
+          annotations:
+            summary: A Thanos compactor is falling behind
+            description: Its queue grew for two days, which delays downsampling and retention. Add CPU or shards.
         - alert: ThanosUploadsFailing
           expr: |-
             increase(thanos_objstore_bucket_operation_failures_total{cluster="", operation=~"upload|exists"}[20m]) > 0

@@ -1,7 +1,7 @@
 // Renders "This plan assumes": the open facts that move the TCO most, on one scale. It loads after the key figures.
 
 import {extent} from "d3-array";
-import {listFacts, TOP_FACTS} from "../../lib/analyses/decision/assumptions/facts.js";
+import {isRarelyDecisive, listFacts, TOP_FACTS} from "../../lib/analyses/decision/assumptions/facts.js";
 import type {Assumption} from "../../lib/analyses/decision/assumptions/rank.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
 import type {FactId} from "../../lib/inputs/scenario/confirmed.js";
@@ -55,7 +55,8 @@ export function createAssumptionList(panel: HTMLElement, store: ScenarioStore): 
   function render(): void {
     const {bomPlan, catalog, plan, input} = live;
     const context = {scenario: bomPlan.inputs, catalog, serverModel: getServerModel(plan)};
-    const {open, answered} = listFacts(context.scenario, catalog);
+    const {answered, ...facts} = listFacts(context.scenario, catalog);
+    const open = facts.open.filter((id) => !isRarelyDecisive(id) || ranked.some((each) => each.id === id));
     const isCurrent = rankedFor === input;
     const ranges = ranked.filter(({id}) => open.includes(id));
 

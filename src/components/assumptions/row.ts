@@ -1,7 +1,7 @@
 // Renders one fact of "This plan assumes": its inputs, its Confirm button, its bar and the bar's explanation.
 
 import {answerFact, confirmFact, reopenFact} from "../../lib/analyses/decision/assumptions/answers.js";
-import {describeEnd, formatEndTco} from "../../lib/analyses/decision/assumptions/describe.js";
+import {COMMAND_HINT, describeEnd, formatEndTco} from "../../lib/analyses/decision/assumptions/describe.js";
 import {listFacts} from "../../lib/analyses/decision/assumptions/facts.js";
 import {getQuestion, type Question, type QuestionContext} from "../../lib/analyses/decision/assumptions/questions.js";
 import type {Assumption, RangeEnd} from "../../lib/analyses/decision/assumptions/rank.js";
@@ -144,6 +144,11 @@ export function createFactRow(id: FactId, store: ScenarioStore): FactRow {
     }
     for (const [index, box] of boxes.entries())
       box.element.hidden = index >= count && !box.element.querySelector("input")?.value;
+
+    if (question.command && !query.hasChildNodes()) {
+      inputs.append(createToggle("How to read it", "text-link screen-only"));
+      query.append(`${COMMAND_HINT}:`, renderCopyableCode(question.command, `${question.label} command`));
+    }
 
     if (!filter) return;
     for (const button of filter.querySelectorAll("button"))

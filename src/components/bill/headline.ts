@@ -5,7 +5,7 @@ import {formatMachineCount, sumBomLines} from "../../lib/analyses/bom/groups.js"
 import {formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/common/text/format.js";
 import {describeDiscount} from "../../lib/inputs/scenario/discount.js";
-import {describeProblemForLead} from "../../lib/notices/summary.js";
+import {describeProblemForLead} from "../../lib/notices/problems.js";
 import {describeWorkloadLicenses} from "../../lib/notices/workload-licenses.js";
 import {needsForecastForUpfront} from "../bom-table.js";
 import {dimElementWhenStale, el} from "../dom.js";
@@ -44,8 +44,8 @@ function describeTotals(live: PlanRenderContext): string {
 }
 
 export function renderBomLeadParagraph({live, forecast}: PurchaseTableState): HTMLElement {
-  const {plan, catalog, currency} = live;
-  const problem = describeProblemForLead(plan, catalog);
+  const {plan, currency} = live;
+  const problem = describeProblemForLead(plan);
   const licenses = describeWorkloadLicenses(plan, currency);
   const discount = describeDiscount(plan.scenario);
   return el(

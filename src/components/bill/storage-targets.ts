@@ -10,7 +10,7 @@ import {
   getPlanPathOfPerformanceTarget,
   type PerformanceTarget
 } from "../../lib/model/demand/targets.js";
-import {describeInfeasibility} from "../../lib/notices/headline.js";
+import {describeInfeasibility} from "../../lib/notices/problems.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import {renderSizedFor} from "../sized-for.js";
 import type {PlanRenderContext} from "../state/live-plan.js";

@@ -8,7 +8,7 @@ import {describeHybridHosting, getHostingPriceBookId} from "../../lib/inputs/sce
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {estimateWorkloadControlPlaneFees} from "../../lib/model/cost/workload-fees.js";
 import {describeCostTerms} from "../../lib/notices/headline.js";
-import {describeProblemForLead} from "../../lib/notices/summary.js";
+import {describeProblemForLead} from "../../lib/notices/problems.js";
 import {describeWorkloadLicenses} from "../../lib/notices/workload-licenses.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import {renderSizedFor} from "../sized-for.js";
@@ -35,7 +35,7 @@ export function renderCostPageHeading({live, forecast}: CostPagePlansAndForecast
 
 export function renderCostLeadParagraph(live: PlanRenderContext): HTMLElement {
   const {plan, catalog, currency} = live;
-  const problem = describeProblemForLead(plan, catalog);
+  const problem = describeProblemForLead(plan);
   const terms = plan.cost ? [describeCostTerms(plan.cost, catalog)] : [];
   const licenses = describeWorkloadLicenses(plan, currency);
   const rate =

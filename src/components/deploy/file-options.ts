@@ -3,7 +3,7 @@
 import {MINOR_VERSION} from "../../lib/inputs/catalog/versions.js";
 import {listManagementClusterDemands} from "../../lib/model/plan/hardware.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
-import {OPTIONAL_FILE_GROUPS} from "../../operations/config/optional-files.js";
+import {canUseExternalEtcd, OPTIONAL_FILE_GROUPS} from "../../operations/config/optional-files.js";
 import type {DeploymentConfigTables} from "../../operations/config/tables.js";
 import {
   getDefaultComponentVersion,
@@ -72,10 +72,9 @@ function labeledSelect(label: string, values: readonly string[], initial: string
 }
 
 /** Creates a checkbox for each optional file group. Its value, which the URL stores, lists the checked groups. */
-export function createOptionalConfigFileCheckboxes(): Input<string[]> {
-  const labels = OPTIONAL_FILE_GROUPS.map(({name, about}) =>
-    el("label", "", el("input", {type: "checkbox", value: name}), about)
-  );
+export function createOptionalConfigFileCheckboxes(plan: Plan): Input<string[]> {
+  const groups = OPTIONAL_FILE_GROUPS.filter(({name}) => name !== "external-etcd" || canUseExternalEtcd(plan));
+  const labels = groups.map(({name, about}) => el("label", "", el("input", {type: "checkbox", value: name}), about));
   const root = el("div", "optional-files", labels);
   const get = () => Array.from(root.querySelectorAll<HTMLInputElement>(":checked"), ({value}) => value);
   const linked = new URLSearchParams(readQuery()).get("c.with")?.split(",") ?? [];

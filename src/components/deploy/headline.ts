@@ -4,7 +4,7 @@ import {formatCount, formatScaleTierName} from "../../lib/common/text/format.js"
 import {getRowById} from "../../lib/inputs/catalog/lookup.js";
 import type {OperationsTables} from "../../lib/inputs/catalog/tables.js";
 import type {BomPlan} from "../../lib/model/plan/bom-plan.js";
-import {describeInfeasibility} from "../../lib/notices/headline.js";
+import {describeInfeasibility} from "../../lib/notices/problems.js";
 import {el} from "../dom.js";
 import {renderSizedFor} from "../sized-for.js";
 import type {PlanRenderContext} from "../state/live-plan.js";

@@ -4,7 +4,7 @@ import {describePlacement} from "../../lib/analyses/designs/headline.js";
 import type {CostNotes} from "../../lib/analyses/queries/designs.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {splitSentences} from "../../lib/common/text/format.js";
-import {describeInfeasibility} from "../../lib/notices/headline.js";
+import {describeInfeasibility} from "../../lib/notices/problems.js";
 import {judgeSelection} from "../../lib/outputs/sheet/verdict.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import {isCurrentScenario} from "../page-scenario.js";

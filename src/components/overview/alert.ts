@@ -7,7 +7,7 @@ import type {KeyFigures} from "../../lib/analyses/queries/overview.js";
 import type {QueryResult} from "../../lib/analyses/queries/table.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {splitSentences} from "../../lib/common/text/format.js";
-import {describeProblemForLead} from "../../lib/notices/summary.js";
+import {describeProblemForLead} from "../../lib/notices/problems.js";
 import {createApplyButton} from "../designs/apply-button.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
@@ -33,7 +33,7 @@ export function renderHeadlineAlert({live, forecast, risk, options}: AlertState)
       input === live.input
     );
 
-  const problem = describeProblemForLead(live.plan, live.catalog);
+  const problem = describeProblemForLead(live.plan);
   if (problem) return renderLine(problem, recommended, live);
 
   const [miss, ...others] = forecast?.value.misses ?? [];

@@ -1,7 +1,7 @@
 // Holds the place of "This plan assumes" on the Overview. It reserves the list's height at once, so that nothing shifts
 // when the list's code and forecasts arrive after the key figures.
 
-import {listFacts, TOP_FACTS} from "../../lib/analyses/decision/assumptions/facts.js";
+import {isRarelyDecisive, listFacts, TOP_FACTS} from "../../lib/analyses/decision/assumptions/facts.js";
 import {findChangedSettings} from "../../lib/inputs/scenario/describe-changes.js";
 import {lacksPrices} from "../../lib/model/plan/hardware.js";
 import type {AssumptionList} from "../assumptions/list.js";
@@ -44,7 +44,8 @@ export function createAssumptionsSection(): UpdatablePageSection<AssumptionsStat
     const isWhatIf = changed.some((key) => key !== "name" && key !== "currency");
     const hasKeyFigures = forecast?.input === live.input;
     if (!list) {
-      const rows = isWhatIf ? 0 : Math.min(TOP_FACTS, listFacts(live.bomPlan.inputs, live.catalog).open.length);
+      const open = listFacts(live.bomPlan.inputs, live.catalog).open.filter((id) => !isRarelyDecisive(id));
+      const rows = isWhatIf ? 0 : Math.min(TOP_FACTS, open.length);
       element.style.setProperty("--rows", String(rows));
       element.ariaBusy = "true";
       if (!hasKeyFigures) return;

@@ -11,11 +11,8 @@ import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {formatCount} from "../../lib/common/text/format.js";
 import {scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import {formatForecastDate, formatShortMonth} from "../../lib/model/base/forecast-dates.js";
-import {
-  describeClusterCountReason,
-  describeInfeasibilityOrExceededLimit,
-  describeManagementClusterCount
-} from "../../lib/notices/summary.js";
+import {describeDesignProblem} from "../../lib/notices/problems.js";
+import {describeClusterCountReason, describeManagementClusterCount} from "../../lib/notices/summary.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import {isCurrentScenario} from "../page-scenario.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
@@ -71,7 +68,7 @@ export function renderScalePageHeading(
 
 export function renderScaleLeadParagraph(live: PlanRenderContext): HTMLElement {
   const {plan, bomPlan, catalog, currency} = live;
-  const problem = convertDollarAmountsInText(describeInfeasibilityOrExceededLimit(plan, catalog), currency);
+  const problem = convertDollarAmountsInText(describeDesignProblem(plan), currency);
   return el(
     "span",
     "",

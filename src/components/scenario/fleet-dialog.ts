@@ -8,7 +8,7 @@ import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {resetHardware} from "../../lib/inputs/scenario/chosen-hardware.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {createNewPlanInput} from "../../lib/inputs/scenario/forms/new-plan.js";
-import {applyScenarioPreset, scaleTierPresets} from "../../lib/inputs/scenario/scale-tiers.js";
+import {applyScenarioPreset, exampleFleets, scaleTierPresets} from "../../lib/inputs/scenario/scale-tiers.js";
 import {completeScenario, resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
 import {createDialog, showDialog} from "../dialog.js";
 import {createButton, el} from "../dom.js";
@@ -104,15 +104,19 @@ export function openFleetDialog(page: ScenarioStore, list?: File): void {
 
 /** Renders a button for each preset. The user's own plan stays as the baseline, and keeps its prices and provider. */
 function renderPresets(page: ScenarioStore, close: () => void): HTMLElement {
-  const buttons = scaleTierPresets.map(({label, input}) => {
+  const buttons = scaleTierPresets.map((preset) => {
+    const {id, label, input} = preset;
     const button = createButton(label, () => {
       const next = {
-        ...applyScenarioPreset(page.value, input),
+        ...applyScenarioPreset(page.value, preset),
         ...resetHardware(completeScenario(page.value, page.catalog))
       };
       const message = `Loaded the ${label} example fleet.`;
       close();
-      if (page.example) page.replace(next, message, {baseline: input});
+      // An example stays on its platform.
+      const examples = page.example?.input.platform ? exampleFleets : scaleTierPresets;
+      const example = page.example && examples.find((other) => other.id === id);
+      if (example) page.replace(next, message, {baseline: example.input});
       else openOtherPlan(page, next, message);
     });
     return Object.assign(button, {title: formatCount(input.clusters, "clusters")});

@@ -5,13 +5,13 @@ import {hasPaidHardware} from "../../lib/analyses/bom/upfront.js";
 import {formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {formatNumber} from "../../lib/common/text/format.js";
 import {getMonthlyFigure} from "../../lib/notices/key-figures.js";
-import {describeProblemForLead} from "../../lib/notices/summary.js";
+import {describeProblemForLead} from "../../lib/notices/problems.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import {buildBomInCurrency} from "../state/live-plan.js";
 
 /** States a plan's hardware and cost, or why it cannot be built. */
 export function formatPlanLine(live: PlanRenderContext): string {
-  const problem = describeProblemForLead(live.plan, live.catalog);
+  const problem = describeProblemForLead(live.plan);
   if (problem) return problem;
 
   const {lines} = buildBomInCurrency(live, live.currency);

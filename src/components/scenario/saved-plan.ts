@@ -52,13 +52,14 @@ async function migrateOptions(
 
 async function keepLinkedClusters(
   store: ScenarioStore,
-  {input, baseline}: ParsedScenarioUrl
+  linked: ParsedScenarioUrl
 ): Promise<UnsealedResult | undefined> {
+  const {input, baseline} = linked;
   const {catalog, value} = store;
-  if (!input.saved && !baseline.saved) return undefined;
+  if (!input.saved && !baseline.saved && !linked.lostRecord?.isAbsent) return undefined;
   try {
-    const opened = await openPlan(input, catalog);
-    const other = baseline === input ? opened : await openPlan(baseline, catalog);
+    const opened = await openPlan(input, catalog, linked);
+    const other = baseline === input ? opened : await openPlan(baseline, catalog, linked);
     if (store.value !== value) return undefined;
 
     const isSame = isSameData([opened.input, other.input], [store.value, store.baseline]);
@@ -84,7 +85,7 @@ export async function loadPlan(
   const {catalog} = store;
   const saved = resolveFleetSize(parsed.input, catalog, getTodayIsoDate());
   const {baseline, sheet: text, copies, problems} = parseComparison(parsed.comparison ?? "", catalog);
-  const open = (plan: ScenarioInput) => openPlan(plan, catalog).catch(() => ({input: plan, result: undefined}));
+  const open = (plan: ScenarioInput) => openPlan(plan, catalog, parsed).catch(() => ({input: plan, result: undefined}));
   const {input, result} = await open(saved);
   const other = baseline && (await open(baseline));
   const release = parsed.earlierRelease && (await describeRelease(input, parsed.earlierRelease, catalog));

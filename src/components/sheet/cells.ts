@@ -3,13 +3,14 @@
 import {sum} from "d3-array";
 import {findOption, shareFacts} from "../../lib/analyses/compare/sheet/sheet.js";
 import {costParts} from "../../lib/analyses/designs/assessment/tco-parts.js";
+import type {Offer} from "../../lib/analyses/designs/offers/offer.js";
 import {type Currency, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {getRecommendedLabel} from "../../lib/outputs/sheet/columns.js";
 import {type Cell, listColumnLabels} from "../../lib/outputs/sheet/rows.js";
 import {createButton, type ElementChild, el} from "../dom.js";
 import {reportActionFailure} from "../load-failure.js";
 import {renderInlineStackedBar} from "../meter.js";
-import {getScenarioStore} from "../page-scenario.js";
+import {applyOffer, getScenarioStore} from "../page-scenario.js";
 import {getSheet, useVariant} from "../state/options.js";
 import type {PageColumn, PageSheet} from "./columns.js";
 
@@ -56,6 +57,15 @@ export function renderHeading(column: PageColumn, sheet: PageSheet): ElementChil
     labels.length > 0 && el("small", ownFacts.length || column.problem ? "warning" : "", labels.join(". "), " ", follow)
   ];
 }
+
+export const renderReplicaButton = ({changes}: Pick<Offer, "changes">): HTMLElement =>
+  el(
+    "small",
+    "",
+    createLink("Add the replica", "Add a replica of the metrics bucket", () =>
+      applyOffer(changes, "Applied: metrics bucket replica.")
+    )
+  );
 
 const createLink = (text: string, name: string, onClick: () => void): HTMLElement =>
   Object.assign(createButton(text, onClick, "text-link screen-only"), {ariaLabel: name});

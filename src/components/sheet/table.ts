@@ -14,7 +14,7 @@ import {openOptionsDialog} from "../scenario/option-row.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import {getSheet} from "../state/options.js";
 import {renderExplainableNumber} from "../table.js";
-import {renderAction, renderCell, renderHeading} from "./cells.js";
+import {renderAction, renderCell, renderHeading, renderReplicaButton} from "./cells.js";
 import type {PageColumn} from "./columns.js";
 import {createRegionChoice, createWanPriceControl} from "./controls.js";
 import {findSlowestPath, withLiveColumn} from "./live-column.js";
@@ -174,7 +174,9 @@ export function createSheetTable(name: string): UpdatablePageSection<SheetView> 
           const path = roundTrip?.ms !== undefined && findSlowestPath(live);
           const explain = () =>
             path ? renderExplainableNumber(roundTrip?.ms, path, () => formatRoundTrip(roundTrip)) : undefined;
-          return [[cells[index], path, currency], () => renderCell(cells[index], currency, explain())];
+          const replica = id === "region-failure" && isSelected && figures?.outlook?.replica;
+          const render = () => [renderCell(cells[index], currency, explain()), replica && renderReplicaButton(replica)];
+          return [[cells[index], path, currency, Boolean(replica)], render];
         },
         isLive || (id === "tco" && sheet.hasLiveTco)
       );

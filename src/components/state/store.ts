@@ -16,7 +16,7 @@ import {validateFieldValue} from "../../lib/inputs/scenario/parse.js";
 import {PODS_OVERRIDE_ID} from "../../lib/inputs/scenario/pods-per-machine.js";
 import {needsGazetteer, needsLookup} from "../../lib/inputs/scenario/region-places.js";
 import {keepPlaces} from "../../lib/inputs/scenario/rename-regions.js";
-import {type ScaleTierPreset, scaleTierPresets} from "../../lib/inputs/scenario/scale-tiers.js";
+import {exampleFleets, type ScaleTierPreset, scaleTierPresets} from "../../lib/inputs/scenario/scale-tiers.js";
 import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
 import {endsSharing} from "../../lib/inputs/scenario/shared-failover.js";
 import {keepPlacement} from "../../lib/model/plan/saved-counts.js";
@@ -172,7 +172,7 @@ export class ScenarioStore {
 
   /** Returns the example fleet that is the baseline, or `undefined` if the baseline is the user's own plan. */
   get example(): ScaleTierPreset | undefined {
-    return scaleTierPresets.find(({input}) => !this.#differ(this.baseline, input));
+    return [...exampleFleets, ...scaleTierPresets].find(({input}) => !this.#differ(this.baseline, input));
   }
 
   /** Adds a listener and returns a function that removes it. */

@@ -12,6 +12,7 @@ import {
 } from "../../lib/analyses/bom/groups.js";
 import {type HubColumn, listHubColumns} from "../../lib/analyses/bom/hub-columns.js";
 import {describeTiersOmittedByInstaller} from "../../lib/analyses/bom/installer-support.js";
+import {holdsReceive} from "../../lib/analyses/bom/metrics-notes.js";
 import {formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {formatCount, formatNumber, lowerFirst, upperFirst} from "../../lib/common/text/format.js";
 import type {Scenario} from "../../lib/inputs/scenario/fields.js";
@@ -31,7 +32,7 @@ import {formatTierStyle} from "../swatch.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
 import {countServers, describeServerSize, renderServerOrder} from "./servers.js";
 import {renderSquares} from "./squares.js";
-import {describeAbsentTier, renderTierSwitch, type TierOffers} from "./tier-switch.js";
+import {describeAbsentTier, renderSaving, renderTierSwitch, type TierOffers} from "./tier-switch.js";
 
 export interface TierTableState extends CurrentAndBaselinePlans {
   readonly offers: TierOffers;
@@ -199,7 +200,16 @@ function renderTierRow(tier: BomTierId, group: BomGroup, table: Table): HTMLElem
   const row = el(
     "tr",
     {style: formatTierStyle(tier), "data-tier": tier, "data-opens": hasPools && ""},
-    el("th", {scope: "row"}, el("div", "tier", renderTierSwitch(tier, live, bom), name)),
+    el(
+      "th",
+      {scope: "row"},
+      el(
+        "div",
+        "tier",
+        renderTierSwitch(tier, live, bom),
+        el("div", "", name, renderSaving(tier, live, bom, table.offers))
+      )
+    ),
     cells,
     renderSize(group, table),
     el("td", "numeric", renderExplainableNumber(group.vcpu || undefined, getFigurePath("vcpu", condition))),
@@ -215,7 +225,7 @@ function renderTierRow(tier: BomTierId, group: BomGroup, table: Table): HTMLElem
   return row;
 }
 
-function renderSize({lines, vms, objectTB}: BomGroup, {live}: Table): HTMLElement {
+function renderSize({tier, lines, vms, objectTB}: BomGroup, {live}: Table): HTMLElement {
   const sizes = describeBomLineSizes(lines.filter((line) => !line.objectTB));
   const shortfall = lines.find((line) => line.shortfall)?.shortfall;
   const days = formatCount(live.plan.scenario.objectRetentionDays, "days");
@@ -225,6 +235,7 @@ function renderSize({lines, vms, objectTB}: BomGroup, {live}: Table): HTMLElemen
     "td",
     {class: shortfall ? "size warning" : "size", title},
     objectTB ? [el("span", "phone-only", `${formatNumber(objectTB)} TB. `), `Kept for ${days}`] : machines,
+    tier === "observability" && holdsReceive(live.plan) && el("small", "", " With Thanos Receive"),
     shortfall && el("span", "visually-hidden", ". Too small")
   );
 }

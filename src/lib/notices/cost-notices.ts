@@ -12,6 +12,7 @@ import {getProviderPriceBookId, type PriceBook, priceBookIds, priceBookLabels} f
 import {findPrice, findPriceTiers} from "../inputs/catalog/regional-prices.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {getProviderMetadata} from "../inputs/catalog/vocabulary.js";
+import type {Scenario} from "../inputs/scenario/fields.js";
 import {scenarioFields} from "../inputs/scenario/fields.js";
 import {getOptionLabel} from "../inputs/scenario/link.js";
 import {GLOBAL_REGION} from "../inputs/scenario/parse.js";
@@ -77,8 +78,7 @@ const checks: Readonly<Record<string, (facts: PriceCheckInput) => Notice | Notic
   "price-region-nearest": checkSubstitutedRegions,
   "price-region-overrides": checkUnappliedPrices,
   "unlisted-instances": checkUnlistedInstances,
-  "own-book-missing": ({plan: {scenario}, book, catalog}) =>
-    scenario.ownBook !== "" && !book.customName && createNotice(catalog, "own-book-missing", {book: scenario.ownBook}),
+  "own-book-missing": ({plan, catalog}) => checkOwnBook(plan.scenario, catalog),
   "unknown-price": checkUnknownPrices,
   "unknown-price-region": ({plan: {scenario}, catalog}) => {
     const problem = describeUnknownSite(scenario);
@@ -367,4 +367,10 @@ export function formatPriceDateRange(lines: readonly DatedPrice[]): string {
   const last = dates.at(-1);
   if (first === undefined || last === undefined) return "undated";
   return `${first === last ? first : `${first} to ${last}`}${undated ? " (some sources give no date)" : ""}`;
+}
+
+/** Warns if built-in prices stand in for the price book that a scenario names. */
+export function checkOwnBook({ownBook}: Pick<Scenario, "ownBook">, catalog: Catalog): Notice | undefined {
+  const isMissing = ownBook && catalog.prices && !catalog.prices.customName;
+  return isMissing ? createNotice(catalog, "own-book-missing", {book: ownBook}) : undefined;
 }

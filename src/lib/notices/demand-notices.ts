@@ -43,7 +43,7 @@ import {buildMetricsStorageSavingsNotice} from "./metrics-savings.js";
 import {createNotice} from "./notice.js";
 import {checkObjectSizes} from "./object-size.js";
 import {buildQuotaActionRequiredNotice, findUnknownQuotaName, isRemovedQuota} from "./open-quotas.js";
-import {buildPlatformNotices} from "./platform-notices.js";
+import {buildPlatformNotices, checkUnusablePools} from "./platform-notices.js";
 import {checkQuerySize} from "./query-size.js";
 import {buildVersionNotices} from "./version-notices.js";
 
@@ -75,6 +75,7 @@ export function buildCapacityAndAssumptionNotices(
     checkLargestMeasuredFleet(sized, catalog),
     !skipSlowNotes && checkExtrapolation(plan, catalog),
     plan.platform && buildPlatformNotices(sized, context),
+    checkUnusablePools(sized, context),
     !skipSlowNotes && checkGitOpsSync(plan, catalog),
     plan.platform && checkNodeMemory(plan, sized.concat(sizing.canary ?? []), catalog),
     checkCustomOperatorQueue(plan, sized, catalog),

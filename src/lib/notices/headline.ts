@@ -43,7 +43,8 @@ import {getPurchasedServerCount} from "../model/plan/hardware.js";
 import {getPlanOrigin} from "../model/plan/origin.js";
 import type {Plan} from "../model/plan/plan.js";
 import {describeRegionsUsingDefaultPrices, listPriceRegionsInUse} from "./cost-notices.js";
-import {listInfeasibilityReasons, listNotices} from "./plan-notices.js";
+import {listNotices} from "./plan-notices.js";
+import {isInfeasible, listPlanProblems, prependInfeasibilityReason} from "./problems.js";
 
 /**
  * Summarizes a plan in a few sentences: its management clusters, its hardware and its most utilized capacity limit. If
@@ -69,7 +70,7 @@ export function formatPlanHeadline(bomPlan: BomPlan, catalog: Catalog, hasFailed
     }),
     isSizedForGrowth(bomPlan) &&
       formatMessage(catalog, "sized-for", {clusters: scenario.clusters, machines: scenario.machines}),
-    describeMissingPrice(plan),
+    listPlanProblems(plan).find(({severity}) => severity === "cost")?.message,
     // Below a failed check, "Well within all limits" would read as a pass.
     (!hasFailed || status === "over") && message,
     flags
@@ -304,32 +305,9 @@ export function describeServersToOrder(
   return formatMessage(catalog, "order-servers", {servers: servers.join("; "), drives});
 }
 
-/** Returns whether a plan cannot be built as specified, for example because it exceeds a hard limit. */
-export function isInfeasible(plan: Plan): boolean {
-  return plan.evaluation.verdict === "infeasible";
-}
-
-/** Explains why a plan cannot be built as specified and what it requires instead. Returns "" for a feasible plan. */
-export function describeInfeasibility(plan: Plan, catalog: Catalog, name?: string): string {
-  const [obstacle] = listInfeasibilityReasons(plan);
-  return obstacle === undefined ? "" : formatMessage(catalog, "infeasible", {name, obstacle});
-}
-
-/** Prefixes a text with the reason why the plan is infeasible, if it is, so that the warning is read first. */
-export function prependInfeasibilityReason(plan: Plan, answer: string, catalog: Catalog): string {
-  return [describeInfeasibility(plan, catalog), answer].filter(Boolean).join(" ");
-}
-
-/** Returns whether a plan pays for hypervisor licenses. On existing hosts, they are part of each host's cost. */
-export function paysForLicenses(plan: Plan): boolean {
-  const lines = plan.cost?.lines ?? [];
-  if (lines.some(({kind, month}) => kind === "licence" && month.plan > 0)) return true;
-
-  const {pricing} = getPlanOrigin(plan);
-  if (pricing?.book.id !== "onprem" || !lines.some((line) => line.kind === "hosts" && !isChargebackLine(line)))
-    return false;
-  return Number(evaluateAsNumbers(() => getOnPremCostParameter("licence-usd-per-core", pricing))) > 0;
-}
+/** Returns whether a plan pays for hypervisor licenses. */
+export const paysForLicenses = ({cost}: Plan): boolean =>
+  cost?.lines.some(({kind, month}) => kind === "licence" && month.plan > 0) ?? false;
 
 /** Returns whether a plan pays for a support contract. The built-in server prices include support. */
 export function paysForSupport(plan: Plan): boolean {
@@ -371,10 +349,4 @@ export function describeMonthlyCharges(plan: Plan): string {
     ...(entered.length > platform.length ? ["costs that you entered"] : [])
   ];
   return upperFirst(formatList(items));
-}
-
-/** Says why a plan's costs leave out an item, or returns "" if they are complete. */
-export function describeMissingPrice({cost}: Plan): string {
-  const [first] = cost?.unpriced ?? [];
-  return first ? `The cost is incomplete: ${lowerFirst(first.message)}` : "";
 }

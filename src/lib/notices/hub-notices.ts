@@ -60,16 +60,26 @@ function checkTakeoverLatency({scenario, management}: PlacedPlan, context: Sizin
   return slowest && createNotice(context.catalog, "takeover-latency", {...slowest, others: listOthers(links)});
 }
 
-function checkUnknownLinks(plan: PlacedPlan, catalog: Catalog): Notice | undefined {
+/** Notes the round trips that could not be checked against the advised maximum. A required one is missed instead. */
+export function checkUnknownLinks(plan: PlacedPlan, catalog: Catalog): Notice | undefined {
+  const unknown = plan.scenario.maxRttMs === "none" && findUnknownLinks(plan, catalog);
+  return unknown ? createNotice(catalog, "round-trip-unknown", unknown) : undefined;
+}
+
+/** Returns the regions whose round trip to their hub is unknown, and the ends that have no location. */
+export function findUnknownLinks(
+  plan: PlacedPlan,
+  catalog: Catalog
+): Record<"regions" | "unlocated", string[]> | undefined {
   const {scenario} = plan;
   const links = listLinks(plan, catalog).filter(({ms}) => ms === undefined);
   if (!links.length) return undefined;
 
   const ends = new Set(links.flatMap(({manager, region}) => [manager, region]));
-  return createNotice(catalog, `round-trip-unknown/${scenario.maxRttMs === "none" ? "advised" : "required"}`, {
+  return {
     regions: [...new Set(links.map(({region}) => region))],
     unlocated: [...ends].filter((name) => !locateByName(name, scenario, catalog))
-  });
+  };
 }
 
 /** Warns if the layout, the count or the providers keep a plan from following `hubs` or `managedFrom`. */

@@ -2,10 +2,9 @@
 
 import {memoize} from "../common/engine/memoize.js";
 import {toNumberBranchingOnSamples, withEvaluator} from "../common/engine/value.js";
-import {getRowById} from "../inputs/catalog/lookup.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import type {Notice} from "../model/base/bill.js";
-import {isInfeasibleOnAnyHosts} from "../model/evaluation/violations.js";
+import {getTestedMachines} from "../model/base/tested-machines.js";
 import {getPlanOrigin, type PlanOrigin} from "../model/plan/origin.js";
 import {plan} from "../model/plan/plan.js";
 import type {Plan, TraceablePlan} from "../model/plan/values.js";
@@ -17,9 +16,10 @@ import {createNotice} from "./notice.js";
 import {buildUnusedHardwareNotices} from "./owned-notices.js";
 import {buildPodLimitNotices} from "./pod-limit.js";
 import {buildPoolNotices} from "./pool-notices.js";
-import {buildServerNotices, choosesServers} from "./server-notices.js";
+import {buildServerNotices} from "./server-notices.js";
 import {buildServerPriceNotices} from "./server-prices.js";
 import {buildPlanNotices, sortWarningsFirst} from "./sizing-notices.js";
+import {describeUnfitHardware} from "./unfit-hardware.js";
 
 type AnyPlan = Pick<TraceablePlan, "evaluation">;
 
@@ -59,6 +59,7 @@ function addPricedNotices(notices: readonly Notice[], planned: TraceablePlan, ca
     ...poolNotices,
     ...(namesWorkers ? [] : checkInstalledDefaultWorkers(planned as Plan, catalog)),
     ...buildServerNotices(planned, catalog),
+    ...describeUnfitHardware(planned, catalog),
     ...buildServerPriceNotices(planned, catalog),
     ...buildUnusedHardwareNotices(planned, catalog),
     ...buildOverriddenSettingNotices(planned, catalog),
@@ -86,7 +87,7 @@ function addBenchmarkLimitNotices(notices: readonly Notice[], current: Traceable
       current.cost && unrestricted.cost
         ? Math.max(0, Math.round(toNumberBranchingOnSamples(current.cost.month.plan) - unrestricted.cost.month.plan))
         : 0;
-    const maxMachines = getRowById(catalog.largestRuns, "machine", "demand/largest-runs.csv").objects;
+    const maxMachines = getTestedMachines(current.scenario, catalog).objects;
     return [
       notice,
       createNotice(catalog, "not-measured-further", {clusters, more: extraClusters, most: maxMachines, usd})
@@ -122,14 +123,3 @@ export const listIgnoredInputWarnings = (plan: AnyPlan): Notice[] =>
     (notice) =>
       notice.code.endsWith("-not-used") || ignoredInputCodes.includes(notice.code) || isAboutUnusedPrices(notice)
   );
-
-/** Returns the reasons why a plan cannot be built as specified. The list is empty for a feasible plan. */
-export function listInfeasibilityReasons(plan: Plan): string[] {
-  // Checking automatic servers would mean choosing them, which takes longer than the rest of the plan.
-  const hasAutomaticHosts = !choosesServers(plan.scenario) && !plan.constraints.hosts;
-  const {evaluation} = plan;
-  const isInfeasible = hasAutomaticHosts
-    ? isInfeasibleOnAnyHosts(evaluation.violations)
-    : evaluation.verdict === "infeasible";
-  return isInfeasible ? listWarnings(plan).flatMap(({obstacle}) => obstacle ?? []) : [];
-}

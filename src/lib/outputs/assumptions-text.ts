@@ -1,7 +1,7 @@
 // Formats the open facts of a plan for a terminal, each with the flag that answers it.
 
-import {describeAssumption, movesTco} from "../analyses/decision/assumptions/describe.js";
-import {TOP_FACTS} from "../analyses/decision/assumptions/facts.js";
+import {COMMAND_HINT, describeAssumption, movesTco} from "../analyses/decision/assumptions/describe.js";
+import {isRarelyDecisive, TOP_FACTS} from "../analyses/decision/assumptions/facts.js";
 import {rankAssumptions} from "../analyses/decision/assumptions/rank.js";
 import {runSteps} from "../analyses/designs/steps.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
@@ -13,10 +13,11 @@ export function formatAssumptionsSection(forecast: GrowthForecast): string {
   const currency = getDisplayCurrency(forecast.plan.scenario);
   const lines = runSteps(rankAssumptions(forecast))
     .filter(movesTco)
-    .slice(0, TOP_FACTS)
+    .filter(({id}, index) => index < TOP_FACTS || isRarelyDecisive(id))
     .map((assumption) => {
       const flags = assumption.flag.split(/ (?=--)/).map(preventLineBreaks);
-      return `${describeAssumption(assumption, currency)} Add ${flags.join(" ")}.`;
+      const command = assumption.command ? `${COMMAND_HINT}: ${preventLineBreaks(assumption.command)}` : "";
+      return `${describeAssumption(assumption, currency)} Add ${flags.join(" ")}. ${command}`.trim();
     });
   return formatTitledSection("This plan assumes", formatBulletList(lines));
 }

@@ -27,7 +27,8 @@ import {getSizingMethodTraits} from "../model/base/basis-traits.js";
 import type {BomPlan} from "../model/plan/bom-plan.js";
 import {getPurchasedServerCount} from "../model/plan/hardware.js";
 import type {Plan} from "../model/plan/plan.js";
-import {describeManagementClusters, describeMissingPrice} from "../notices/headline.js";
+import {describeManagementClusters} from "../notices/headline.js";
+import {listPlanProblems} from "../notices/problems.js";
 import {describeSizedFleet} from "../notices/summary.js";
 import {formatFlagsForText} from "./flags-to-add.js";
 import {isNarrowTerminal} from "./narrow-terminal.js";
@@ -47,7 +48,7 @@ export function formatBomReport(forecast: GrowthForecast): string {
   return joinParagraphs(
     sizedFor && wrapText(`${sizedFor}.`),
     formatHardwareSections(bomPlan, catalog, forecast),
-    wrapText(`${total} ${describeMissingPrice(bomPlan.ordered)}`)
+    wrapText(`${total} ${listPlanProblems(bomPlan.ordered).find(({code}) => code === "no-price")?.message ?? ""}`)
   );
 }
 

@@ -35,13 +35,9 @@ import type {EvaluatedCapacityLimit} from "../model/base/limits.js";
 import {getCloudCommitmentTerm} from "../model/cost/cost.js";
 import {getPlanHardwareTotals, lacksPrices} from "../model/plan/hardware.js";
 import type {Plan} from "../model/plan/plan.js";
-import {
-  describeInfeasibility,
-  formatPlanHeadline,
-  formatUpfrontAndMonthlyPayments,
-  isInfeasible
-} from "../notices/headline.js";
+import {formatPlanHeadline, formatUpfrontAndMonthlyPayments} from "../notices/headline.js";
 import {listUnusedPriceWarnings} from "../notices/plan-notices.js";
+import {describeInfeasibility, isInfeasible} from "../notices/problems.js";
 
 /**
  * Returns one record per scenario and compared quantity, such as vCPU or cost, so that a spreadsheet can pivot them.

@@ -13,6 +13,8 @@ import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {withVersion} from "../inputs/scenario/file-version.js";
 import {addAliases} from "../inputs/scenario/short-forms.js";
 import {type BomPlan, withoutOrder} from "../model/plan/bom-plan.js";
+import type {Plan} from "../model/plan/plan.js";
+import {isInfeasible, listBlockers} from "../notices/problems.js";
 
 /** The cost of some hardware. */
 export interface CostColumns {
@@ -150,9 +152,9 @@ export function toBomRows(source: CostedPlan): BomRow[] {
 
 export function toSweepRow(bomPlan: BomPlan): SweepRow {
   const scenario = bomPlan.inputs;
-  const {management, limits, evaluation} = bomPlan.ordered;
+  const {management, limits} = bomPlan.ordered;
   const [closest] = limits;
-  const feasible = evaluation.verdict !== "infeasible";
+  const feasible = !isInfeasible(bomPlan.ordered);
   return {
     clusters: scenario.clusters,
     machines: scenario.machines,
@@ -176,8 +178,11 @@ export function toForecastRows({months}: GrowthForecast): ForecastRow[] {
   }));
 }
 
-export function toTcoColumns(design: DesignAssessment): TcoColumns {
-  const {tco, meetsRequirements} = design;
+/** An assessment compares designs, so it leaves out what all of them share, such as a failing disk. */
+export function toTcoColumns(design: DesignAssessment, plan: Plan): TcoColumns {
+  const {tco, meetsRequirements, fault} = design;
+  const [blocker] = fault ? [] : listBlockers(plan);
+  if (blocker) return {tcoUsd: tco, meetsRequirements: false, problems: blocker.message};
   return {tcoUsd: tco, meetsRequirements, problems: meetsRequirements ? "" : describeDesignVerdict(design)};
 }
 

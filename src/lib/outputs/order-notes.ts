@@ -3,12 +3,13 @@
 import {countPrerequisite, listPrerequisites} from "../analyses/bom/prerequisites.js";
 import {describeVmManagerSize, listUnpricedRegionalVmManagers} from "../analyses/bom/vm-managers.js";
 import type {Plan} from "../model/plan/plan.js";
-import {listInfeasibilityReasons, listUnusedPriceWarnings} from "../notices/plan-notices.js";
+import {listUnusedPriceWarnings} from "../notices/plan-notices.js";
+import {listBlockers} from "../notices/problems.js";
 import {type OrderTexts, type PurchaseOrderRow, renderItemText} from "./order-row.js";
 
 /** Lists the reasons why the plan cannot be built. */
 export const listBuildWarnings = (plan: Plan, texts: OrderTexts): PurchaseOrderRow[] =>
-  listInfeasibilityReasons(plan).map((reason) => ({
+  listBlockers(plan).map(({reason}) => ({
     list: "note",
     ...renderItemText(texts, "list/infeasible", {reason}),
     place: ""

@@ -1,6 +1,7 @@
 // Builds plan JSON: the figures on screen, as the rows that the library returns. Every field describes the same BOM.
 
 import type {Purchase} from "../analyses/bom/purchases.js";
+import {listProblems} from "../analyses/decision/problems.js";
 import {toPlanV2} from "../analyses/explain/plan-v2.js";
 import {analyzeZoneClusterAndRegionOutages} from "../analyses/failure/failure.js";
 import type {FailureAnalysis} from "../analyses/failure/messages.js";
@@ -21,6 +22,7 @@ import {pinDatedGrowth} from "../model/fleet/calendar.js";
 import type {BomPlan} from "../model/plan/bom-plan.js";
 import type {Plan} from "../model/plan/values.js";
 import {listNotices} from "../notices/plan-notices.js";
+import type {Severity} from "../notices/problems.js";
 import {type AssumptionRow, toAssumptionRows} from "./assumption-rows.js";
 import {type BomRow, type ForecastRow, toBomRows, toForecastRows} from "./notebook-rows.js";
 import {type PlanSummary, summarizePlan} from "./plan-summary.js";
@@ -35,6 +37,8 @@ export interface PlanFile extends Partial<PlanDetails> {
   readonly dataVersion: string;
   /** The key figures of the Overview page. */
   readonly summary: PlanSummary;
+  /** What is wrong with the plan, worst first. `--fail-on` selects from this list. */
+  readonly problems: readonly ProblemRow[];
   /** The bill of materials. Its hardware and cost columns add up to those of `summary`. */
   readonly bom: readonly BomRow[];
   /** What to order now, including servers and licenses. */
@@ -66,6 +70,15 @@ interface PlanDetails {
   readonly failure: FailureAnalysis;
   /** The items of the amortized monthly cost, in USD. They require `--details`. */
   readonly costLines: NonNullable<Plan["cost"]>["lines"];
+}
+
+/** One thing that is wrong with the plan. */
+interface ProblemRow {
+  /** The ID of the limit, the quota or the requirement's flag, or else the code of the notice. */
+  readonly code: string;
+  /** "blocker" and "unapproved" fail every condition of `--fail-on`. Any other value names the condition that it fails. */
+  readonly severity: Severity;
+  readonly message: string;
 }
 
 /** One item to order. */
@@ -109,6 +122,7 @@ export function buildPlanFile(bomPlan: BomPlan, catalog: Catalog, date: string, 
 
   return defineLazyProperties({schema: planSchemaId, date, dataVersion: ordered.dataVersion} as const, {
     summary: () => summarizePlan(forecast()),
+    problems: () => listProblems(forecast()).map(({code, severity, message}) => ({code, severity, message})),
     bom: () => toBomRows(forecast()),
     purchases: () => [...approval().order.map(toPurchaseRow), ...listLicensesToBuy(forecast()).map(toLicenseRow)],
     regions: () => toRegionRows(ordered, catalog),

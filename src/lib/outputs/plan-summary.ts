@@ -30,7 +30,7 @@ export function summarizePlan(forecast: GrowthForecast): PlanSummary {
   const {bomPlan, catalog, growth} = forecast;
   const capacity = forecastRemainingCapacity(forecast, getBomRunway(forecast));
   const row = toSweepRow(bomPlan);
-  const verdict = toTcoColumns(assessDesign(bomPlan.inputs, catalog, growth.today));
+  const verdict = toTcoColumns(assessDesign(bomPlan.inputs, catalog, growth.today), bomPlan.ordered);
   // An assessment checks only the peak of each purchase period, but the forecast knows the month.
   const misses = row.feasible && row.withinLimits && !verdict.meetsRequirements ? findForecastMisses(forecast) : [];
   return {

@@ -67,18 +67,14 @@ import {describePurchasedMachinesAndDisks} from "../model/plan/roll-up.js";
 import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../notices/existing-host-fit.js";
 import {
   describeAmortizedCost,
-  describeMissingPrice,
   describePaymentTermsAndPriceCaveats,
   describePlanCost,
   hasAnyPricedItem
 } from "../notices/headline.js";
 import {buildQuotaTableRows, type QuotaTableRow} from "../notices/open-quotas.js";
 import {listNotices} from "../notices/plan-notices.js";
-import {
-  describeInfeasibilityOrExceededLimit,
-  describeManagementClusterCount,
-  describeSizedFleet
-} from "../notices/summary.js";
+import {describeWorstProblem} from "../notices/problems.js";
+import {describeManagementClusterCount, describeSizedFleet} from "../notices/summary.js";
 import {describeHardwareChange, listDisabledOptionalBomTiers} from "../notices/tiers.js";
 import {formatAssumptionsSection} from "./assumptions-text.js";
 import {formatCost, formatFirstOrderNote, formatHardwareSections, formatWhole} from "./bom-text.js";
@@ -178,14 +174,14 @@ export function formatPlanReport(
 }
 
 /** Returns the Overview's headline, followed by the reason if the plan cannot be built or exceeds a limit. */
-function formatHeadline(bomPlan: BomPlan, catalog: Catalog, forecast: GrowthForecast | undefined): string {
+function formatHeadline(bomPlan: BomPlan, _catalog: Catalog, forecast: GrowthForecast | undefined): string {
   const hasOwned = forecast && (forecast.installed.length || bomPlan.inputs.approved);
   const heading = hasOwned ? describeOrders(forecast) : describeManagementClusterCount(bomPlan);
   const sizedFor = forecast && describeSizedFleet(bomPlan, forecast.growth.today);
   return [
     `${heading}.`,
     sizedFor && `${sizedFor}.`,
-    describeInfeasibilityOrExceededLimit(bomPlan.ordered, catalog) || describeMissingPrice(bomPlan.ordered),
+    describeWorstProblem(bomPlan.ordered),
     forecast && describeChangeSinceApproval(forecast)
   ]
     .filter(Boolean)

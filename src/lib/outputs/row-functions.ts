@@ -162,11 +162,11 @@ export function listSweepRows<Key extends keyof ScenarioInput, Tco extends boole
   const problem = problems.find(({field}) => problems.length === points.length || Object.hasOwn(axes, field));
   if (problem) throw new Error(formatFieldValidationError(problem));
 
-  return points.map(({varied, input, catalog}) => ({
-    ...varied,
-    ...toSweepRow(planBom(input, catalog)),
-    ...(tco && toTcoColumns(assessDesign(input, catalog, resolveToday(source, options))))
-  })) as SweepResult<Key, Tco>[];
+  return points.map(({varied, input, catalog}) => {
+    const bomPlan = planBom(input, catalog);
+    const design = tco && assessDesign(input, catalog, resolveToday(source, options));
+    return {...varied, ...toSweepRow(bomPlan), ...(design && toTcoColumns(design, bomPlan.ordered))};
+  }) as SweepResult<Key, Tco>[];
 }
 
 /** Applies one combination of a sweep. A number of regions keeps the first named ones, and a discount keeps its cloud. */
@@ -256,7 +256,7 @@ export function openScenario(
 
   const priced = source.getPricedCatalog(located);
   const {input, catalog} = prepareScenario(located, priced, resolveToday(source, options));
-  return {input: openSavedPlan(input, catalog), catalog};
+  return {input: openSavedPlan(input, catalog, parsed), catalog};
 }
 
 export function resolveToday({getToday}: RowSource, {today = getToday()}: DateOptions): string {

@@ -8,9 +8,9 @@ import {listRequiredAddons} from "./clusters/addons.js";
 import {type ConfigFile, createConfigFile, createSettingWithoutDefault, formatBashArray} from "./config-file.js";
 import {
   type ConfigAndAlertGenerationInputs,
-  deploysExternalEtcd,
   findPlatformInstaller,
   formatShardControllerNamespace,
+  hasExternalEtcd,
   hasStackedEtcd,
   isFleetTooSmallToNeedTuning,
   listBackupNamespaces,
@@ -114,7 +114,7 @@ function generateBackupReadme(context: ConfigAndAlertGenerationInputs, includeCo
     isHosting: listHostedData(context.plan).length > 0,
     isKamaji: context.plan.scenario.hostedControlPlanes === "kamaji",
     own: !context.plan.scenario.managedControlPlane,
-    stacked: !deploysExternalEtcd(context),
+    stacked: !hasExternalEtcd(context),
     program: restoreProgram(context),
     namespaces: listBackupNamespaces(context).join(", "),
     words: listBackupNamespaces(context).join(" ")

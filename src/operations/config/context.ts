@@ -271,10 +271,6 @@ export function hasStackedEtcd({plan}: Pick<ConfigGenerationInputs, "plan">): bo
 export const hasExternalEtcd = (context: Pick<ConfigGenerationInputs, "plan">): boolean =>
   !context.plan.scenario.managedControlPlane && !hasStackedEtcd(context);
 
-/** Returns whether the deployed cluster has external etcd. NKP's installer stacks etcd even if the BOM does not. */
-export const deploysExternalEtcd = (context: Pick<ConfigGenerationInputs, "plan" | "tables">): boolean =>
-  hasExternalEtcd(context) && !findPlatformInstaller(context);
-
 /** Returns a placeholder host name for each etcd member of a management cluster, whether stacked or external. */
 export function listEtcdPlaceholderHosts({plan}: Pick<ConfigGenerationInputs, "plan">, id: string): string[] {
   const line = plan.bill.find(({hostsEtcd, managementCluster}) => hostsEtcd && managementCluster === id);

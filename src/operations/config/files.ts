@@ -60,7 +60,7 @@ import {
 import {generateEtcdScrapeConfigs, generatePrometheusManifests} from "./monitoring/prometheus.js";
 import {generateRemoteWriteFiles} from "./monitoring/remote-write.js";
 import {generateThanosFiles, generateThanosKustomizeTree} from "./monitoring/thanos.js";
-import {OPTIONAL_FILE_GROUPS, type OptionalFileGroupName} from "./optional-files.js";
+import {canUseExternalEtcd, OPTIONAL_FILE_GROUPS, type OptionalFileGroupName} from "./optional-files.js";
 import {generateArgoCdHelmValues} from "./platform/argo-cd.js";
 import {generatePlatformChartFiles} from "./platform/charts.js";
 import {generateFluxResourcePatches} from "./platform/flux.js";
@@ -85,11 +85,15 @@ const unlessManagedControlPlane =
 
 const generators: Readonly<Record<OptionalFileGroupName, FileGenerator>> = {
   bootstrap: generateBootstrapFiles,
-  "external-etcd": unlessManagedControlPlane((context) => [
-    generateKubeadmConfig("external", context),
-    ...generateExternalEtcdScripts(context),
-    ...generateEtcdScrapeConfigs(context)
-  ]),
+  "external-etcd": unlessManagedControlPlane((context) =>
+    canUseExternalEtcd(context.plan)
+      ? [
+          generateKubeadmConfig("external", context),
+          ...generateExternalEtcdScripts(context),
+          ...generateEtcdScrapeConfigs(context)
+        ]
+      : []
+  ),
   kubeadm: unlessManagedControlPlane((context) => [generateKubeadmConfig("stacked", context)]),
   patches: unlessManagedControlPlane((context) => [
     ...generateKubeadmPatches(context),

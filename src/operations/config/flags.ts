@@ -170,7 +170,7 @@ export const formatFlagArgument = ({name, value}: Pick<ConfigSettingWithRational
   `${name}=${value}`;
 
 /** The newest Thanos version whose flags Headroom knows. A test checks that it is up to date. */
-export const LATEST_THANOS_VERSION = "v0.42";
+export const LATEST_THANOS_VERSION = "v0.43";
 const LATEST_KUBE_STATE_METRICS_VERSION = "v2.20";
 
 /**

@@ -1,5 +1,8 @@
 // Lists the optional groups of configuration files that `headroom config --with` can add.
 
+import {lacksPool} from "../../lib/inputs/scenario/platform.js";
+import type {Plan} from "../../lib/model/plan/plan.js";
+
 /** The groups of extra files that `headroom config --with` can add to the files that a plan requires. */
 export const OPTIONAL_FILE_GROUPS = [
   {name: "bootstrap", about: "Bootstrap files to create the first management cluster with Cluster API"},
@@ -29,3 +32,6 @@ export const OPTIONAL_FILE_GROUPS = [
 export type OptionalFileGroupName = (typeof OPTIONAL_FILE_GROUPS)[number]["name"];
 
 export const OPTIONAL_FILE_GROUP_NAMES: readonly string[] = ["all", ...OPTIONAL_FILE_GROUPS.map(({name}) => name)];
+
+/** Returns whether the plan's management clusters could connect to the etcd of the "external-etcd" group. */
+export const canUseExternalEtcd = ({scenario}: Pick<Plan, "scenario">): boolean => !lacksPool("etcd", scenario);

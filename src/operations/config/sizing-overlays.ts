@@ -3,7 +3,7 @@
 import {parseAllDocuments} from "yaml";
 import {escapeMarkdown} from "../../lib/common/text/format.js";
 import {getBundledScriptOrManifest} from "../../lib/inputs/catalog/flags.js";
-import {prependInfeasibilityReason} from "../../lib/notices/headline.js";
+import {prependInfeasibilityReason} from "../../lib/notices/problems.js";
 import {type ConfigFile, createConfigFile} from "./config-file.js";
 import {type ConfigAndAlertGenerationInputs, hasExternalEtcd, listManagementClusterLocations} from "./context.js";
 import {generateApfManifest, generateExternalEtcdScripts, generateKubeadmPatches} from "./control-plane.js";

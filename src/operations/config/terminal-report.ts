@@ -2,7 +2,7 @@
 
 import {formatCount, joinParagraphs, upperFirst} from "../../lib/common/text/format.js";
 import {formatTerminalTable, wrapText} from "../../lib/common/text/terminal.js";
-import {prependInfeasibilityReason} from "../../lib/notices/headline.js";
+import {prependInfeasibilityReason} from "../../lib/notices/problems.js";
 import {type FlagValidationResult, formatFlagValidationCoverage} from "./check/check.js";
 import type {ConfigFile} from "./config-file.js";
 import type {ConfigGenerationInputs} from "./context.js";

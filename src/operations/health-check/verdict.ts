@@ -54,6 +54,12 @@ export function listHealthCheckFailures({fio, measured}: HealthCheckResults, tex
   return [...targets.map((target) => describeMiss(target, texts)), ...over.map(formatLimitUsage)];
 }
 
+/** Lists the targets that etcd's disk misses, in fio's results or in etcd's own metrics. */
+export function listDiskFailures({fio, measured}: HealthCheckResults, texts: HealthCheckMessages): string[] {
+  const latencies = measured?.targets.filter(({id}) => id === "fsync-p99" || id === "backend-commit-p99") ?? [];
+  return listFailedThresholdChecks([...(fio?.rows ?? []), ...latencies]).map((target) => describeMiss(target, texts));
+}
+
 /**
  * Removes the etcd size checks from a list if etcd already exceeds its size limit, so that the problem is reported
  * once.

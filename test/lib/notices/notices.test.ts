@@ -33,8 +33,8 @@ describe("plan() warnings and notes", () => {
 
   test("apply the NKP Ultimate cluster limit per management cluster, as information only", () => {
     expect(message({clusters: 300, managementClusters: 3, edition: "ultimate"}, "edition-limit")).toBeUndefined();
-    const [ultimate] = notices({clusters: 303, managementClusters: 3, edition: "ultimate"});
-    expect(ultimate).toMatchObject({code: "edition-limit", level: "info"});
+    const above = notices({clusters: 303, managementClusters: 3, edition: "ultimate"});
+    expect(above.find(({code}) => code === "edition-limit")?.level).toBe("info");
   });
 
   test("list warnings first and refer only to valid scenario fields", () => {

@@ -1,15 +1,12 @@
 import {describe, expect, test} from "vitest";
 import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
-import {initialExampleScenario as xl} from "../../../src/lib/inputs/scenario/scale-tiers.js";
 import {planBom, withoutOrder} from "../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
 import {describeManagementClusters} from "../../../src/lib/notices/need.js";
-import {
-  describeClusterCountReason,
-  describeInfeasibilityOrExceededLimit,
-  describeManagementClusterCount
-} from "../../../src/lib/notices/summary.js";
+import {describeDesignProblem} from "../../../src/lib/notices/problems.js";
+import {describeClusterCountReason, describeManagementClusterCount} from "../../../src/lib/notices/summary.js";
 import {catalog} from "../../support/library.js";
+import {xlOnNkp as xl} from "../../support/xl.js";
 
 // A management cluster holds 26,000 Machines, so the 54,000 of XL's first order require three.
 describe("the plan's headline", () => {
@@ -29,13 +26,11 @@ describe("the plan's headline", () => {
 
 describe("exceeded limit summary", () => {
   test("is empty when the plan is within all limits", () => {
-    expect(describeInfeasibilityOrExceededLimit(plan(xl, catalog), catalog)).toBe("");
+    expect(describeDesignProblem(plan(xl, catalog))).toBe("");
   });
 
   test("names the load and the limit that it exceeds", () => {
-    expect(describeInfeasibilityOrExceededLimit(plan({...xl, managementClusters: 1}, catalog), catalog)).toMatch(
-      /45,000.*26,000/
-    );
+    expect(describeDesignProblem(plan({...xl, managementClusters: 1}, catalog))).toMatch(/45,000.*26,000/);
   });
 });
 

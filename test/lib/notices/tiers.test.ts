@@ -38,7 +38,15 @@ describe("the table of BOM tiers", () => {
   });
 
   test("gives disk I/O isolation, not fleet size, as the reason for dedicated etcd", () => {
-    expect(etcd).toMatchObject({thresholdClusters: null, why: expect.stringContaining("other disk I/O")});
+    const onArgoCd = summarizeBomTiers(withoutOrder(plan({clusters: 60, platform: "argo-cd"}, onprem)), onprem);
+    expect(onArgoCd.find(({id}) => id === "etcd")).toMatchObject({
+      thresholdClusters: null,
+      why: expect.stringContaining("other disk I/O")
+    });
+  });
+
+  test("says that NKP cannot build dedicated etcd", () => {
+    expect(etcd).toMatchObject({thresholdClusters: null, why: "This platform runs it on the control plane nodes."});
   });
 
   test.each(["argo-cd", "rancher", "acm"] as const)(

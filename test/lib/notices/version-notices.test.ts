@@ -18,7 +18,7 @@ describe("plan() messages about component versions", () => {
     ]
   `);
     // The vSphere provider implements v1beta2.
-    expect(listNotices({provider: "vsphere"})).toEqual([]);
+    expect(listNotices({provider: "vsphere", capiVersion: "v1.13"})).toEqual([]);
     expect(listNotices({provider: "in-memory"})).toEqual([]);
   });
 
@@ -43,14 +43,14 @@ describe("plan() messages about component versions", () => {
 
   test("warn by default only if the provider was built for an unmaintained Cluster API release", () => {
     const untested = providersWithOwnController.filter((provider) =>
-      listNotices({provider}).some((text) => text.startsWith("untested"))
+      listNotices({provider, platform: "argo-cd"}).some((text) => text.startsWith("untested"))
     );
     const maintained: readonly (string | undefined)[] = capiVersions.slice(-2);
     expect(untested).toEqual(
       providersWithOwnController.filter((id) => !maintained.includes(getProviderMetadata(id).builtWith.at(-1)))
     );
     expect(listNotices({provider: "openstack"})[0]).toBe(
-      "untested-versions: Test CAPO v0.14 with Cluster API v1.14 before you rely on it. The provider was built against v1.12, which receives few or no fixes. The plan uses v1.14 because both versions support the v1beta1 contract."
+      "untested-versions: Test CAPO v0.14 with Cluster API v1.15 before you rely on it. The provider was built against v1.12, which receives few or no fixes. The plan uses v1.15 because both versions support the v1beta1 contract."
     );
   });
 });

@@ -5,11 +5,11 @@ import {buildArchitectureDiagram} from "../../../src/lib/analyses/bom/architectu
 import {buildBom} from "../../../src/lib/analyses/bom/bom.js";
 import {USD} from "../../../src/lib/common/text/currency.js";
 import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
-import {initialExampleScenario as xl} from "../../../src/lib/inputs/scenario/scale-tiers.js";
 import {withoutOrder} from "../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
 import {renderArchitectureSvg} from "../../../src/lib/outputs/architecture-svg.js";
 import {onprem} from "../../support/priced.js";
+import {xlOnNkp as xl} from "../../support/xl.js";
 
 /** Returns the diagram as an XML parser reads it. The parser throws if the file is not well formed. */
 function renderSvg(input: ScenarioInput): Element {

@@ -7,7 +7,6 @@ import {forecastGrowth, type GrowthForecast} from "../../../src/lib/analyses/gro
 import {buildOrderSchedule} from "../../../src/lib/analyses/growth/orders/table.js";
 import {USD} from "../../../src/lib/common/text/currency.js";
 import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
-import {initialExampleScenario} from "../../../src/lib/inputs/scenario/scale-tiers.js";
 import {resolvePriceBookId} from "../../../src/lib/inputs/scenario/scenario.js";
 import {addMonths} from "../../../src/lib/model/base/forecast-dates.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
@@ -20,6 +19,7 @@ import {catalogs as books} from "../../support/priced.js";
 import {scenario, withServices} from "../../support/scenarios.js";
 import {readPurchaseCsv} from "../../support/tables.js";
 import {tries} from "../../support/tries.js";
+import {xlOnNkp} from "../../support/xl.js";
 
 const TODAY = "2026-12-21";
 // Adding 0 turns -0, which is zero units of a negative price, into 0.
@@ -212,7 +212,7 @@ describe("the purchase order export", () => {
 
 describe("BOM tiers and disk latency targets in the request for quote", () => {
   const LATENCY = "Max. p99 write latency (ms)";
-  const xl = forecastOrder(initialExampleScenario, 36);
+  const xl = forecastOrder(xlOnNkp, 36);
   const parse = (order: GrowthForecast) => {
     const rows = buildQuoteRequestRows(order, operations.orders);
     return csvParse(formatSheetCsv(defineQuoteSheet(rows, USD), rows).slice(1));
@@ -221,7 +221,7 @@ describe("BOM tiers and disk latency targets in the request for quote", () => {
   test("VMs of the same size are listed separately if their BOM tiers differ", () => {
     const specification = "4 vCPU, 16 GiB RAM, 100 GiB disk, on existing hosts";
     // Without NKP's own objects to cache, the fleet controller has its minimum number of workers.
-    const input = {...initialExampleScenario, managementClusters: 6, tenants: {nkp: 0}};
+    const input = {...xlOnNkp, managementClusters: 6, tenants: {nkp: 0}};
     const sameSize = parse(forecastOrder(input, 1)).filter(
       (row) => row.Location === "us-west" && row.Specification === specification
     );
@@ -260,7 +260,7 @@ describe("BOM tiers and disk latency targets in the request for quote", () => {
   });
 
   test("management clusters that future growth requires are included", () => {
-    const outgrown = forecastOrder({...initialExampleScenario, machines: 58_500}, 36);
+    const outgrown = forecastOrder({...xlOnNkp, machines: 58_500}, 36);
     const added = buildOrderSchedule(outgrown).filter(({kind, month}) => kind === "management-cluster" && month > 0);
     expect(added.map(({quantity}) => quantity)).toEqual([1, 1, 1]);
   });

@@ -6,16 +6,16 @@ import {listNetworkRows} from "../../../src/lib/analyses/bom/network.js";
 import {listStorageRows} from "../../../src/lib/analyses/bom/storage.js";
 import {forecastGrowth} from "../../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
-import {initialExampleScenario} from "../../../src/lib/inputs/scenario/scale-tiers.js";
 import {buildStorageTable} from "../../../src/lib/outputs/tables/storage.js";
 import {describeDiskAcceptanceTest} from "../../../src/operations/health-check/disk-acceptance.js";
 import {commandOutput} from "../../support/cli-files.js";
 import {reference} from "../../support/library.js";
 import {readTableCsv} from "../../support/tables.js";
+import {xlOnNkp} from "../../support/xl.js";
 import {catalogForScenario} from "../analyses/bom/plans.js";
 
 function exportStorage(changes: ScenarioInput = {}) {
-  const input = {...initialExampleScenario, ...changes};
+  const input = {...xlOnNkp, ...changes};
   const catalog = catalogForScenario(input);
   const forecast = forecastGrowth({...input, sizedFor: "today"}, catalog, "2027-01-01");
   const {fioOptions} = loadBuiltInHealthCheckTables(catalog);
@@ -48,10 +48,12 @@ describe("the storage CSV", () => {
     const {rows} = exportStorage();
     const judged = rows.filter((row) => row["Your disk vs. requirement"]);
 
-    expect(new Set(judged.map((row) => row.Tier))).toEqual(new Set(["Dedicated etcd", "Fleet cluster control plane"]));
+    // NKP runs etcd on the control plane, even if the BOM has dedicated nodes.
+    expect(new Set(judged.map((row) => row.Tier))).toEqual(
+      new Set(["Control plane", "Dedicated etcd", "Fleet cluster control plane"])
+    );
     // etcd's documentation requires 10 ms. The guide recommends 5,000 IOPS and 5 ms from the Large tier on.
-    expect(judged[0]).toMatchObject({
-      Tier: "Dedicated etcd",
+    expect(judged.find(({Tier}) => Tier === "Dedicated etcd")).toMatchObject({
       "Max. p99 write latency (ms)": "10",
       "NKP guide min. IOPS": "5000",
       "NKP guide max. p99 latency (ms)": "5",

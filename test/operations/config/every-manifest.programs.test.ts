@@ -76,7 +76,7 @@ const generateText = (path: string, versions = {}, scenario: ScenarioInput = {cl
 describe("manifest schema validation", () => {
   test("rejects broken kubeadm configurations and names the invalid field", () => {
     const stacked = parse(generateText("kubeadm/stacked-etcd.yaml"));
-    const external = parse(generateText("kubeadm/external-etcd.yaml"));
+    const external = parse(generateText("kubeadm/external-etcd.yaml", {}, {clusters: 400, platform: "cluster-api"}));
     const old = parse(generateText("kubeadm/stacked-etcd.yaml", {kubernetes: "v1.30"}));
     const {certFile: _, ...withoutCertificate} = external.etcd.external;
     const broken = [

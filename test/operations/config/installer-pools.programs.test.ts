@@ -8,11 +8,12 @@ import {buildBom} from "../../../src/lib/analyses/bom/bom.js";
 import {sumBomLines} from "../../../src/lib/analyses/bom/groups.js";
 import {USD} from "../../../src/lib/common/text/currency.js";
 import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
-import {initialExampleScenario, scaleTierPresets} from "../../../src/lib/inputs/scenario/scale-tiers.js";
+import {scaleTierPresets} from "../../../src/lib/inputs/scenario/scale-tiers.js";
 import {listInstallerNodePools} from "../../../src/operations/config/installer-pools.js";
 import {listConfigNotices} from "../../../src/operations/config/notices.js";
 import {pricedContextFor} from "../../support/priced-context.js";
 import {tempDirForFile} from "../../support/temporary.js";
+import {xlOnNkp} from "../../support/xl.js";
 import {createFleetFolder, type FleetFolder} from "./fake-programs.js";
 
 const parent = tempDirForFile();
@@ -112,9 +113,9 @@ describe("up.sh for NKP", () => {
   test("comes with a warning that names the tiers it does not build", () => {
     const findWarning = (input: ScenarioInput) =>
       listConfigNotices(pricedContextFor(input)).find(({code}) => code === "installer-omits-tiers")?.message;
-    expect(findWarning(initialExampleScenario)).toContain(": Dedicated etcd.");
+    expect(findWarning(xlOnNkp)).toContain(": Dedicated etcd.");
     expect(findWarning({clusters: 15, etcdNodes: "own", platform: "nkp-starter"})).toContain(": Dedicated etcd.");
-    expect(findWarning({...initialExampleScenario, platform: "argo-cd"})).toBeUndefined();
+    expect(findWarning({...xlOnNkp, platform: "argo-cd"})).toBeUndefined();
     expect(findWarning({clusters: 15})).toBeUndefined();
   });
 });
@@ -213,13 +214,13 @@ describe("centralized metrics on NKP", () => {
   const create = (input: ScenarioInput) => createFleetFolder(parent, input, [], pricedContextFor);
 
   test("need the management cluster's name before anything is created", () => {
-    const fleet = create(initialExampleScenario);
+    const fleet = create(xlOnNkp);
     expect(fleet.run("./up.sh")).toMatchObject({status: 1, stderr: expect.stringContaining("mc1 mc2 mc3")});
     expect(fleet.calls(/--self-managed/)).toEqual([]);
   });
 
   test("start Thanos Receive and the alerts of every workspace, but no second compactor", () => {
-    const fleet = create(initialExampleScenario);
+    const fleet = create(xlOnNkp);
     expect(fleet.run("./up.sh mc2").status).toBe(0);
     expect(fleet.calls(/apply .*mc2\/thanos-receive.yaml/)).toHaveLength(1);
     expect(fleet.calls(/helm template .*nameOverride=headroom-mixins/)).toHaveLength(1);

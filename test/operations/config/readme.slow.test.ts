@@ -51,9 +51,7 @@ describe("generated README.md", () => {
     const steps = ["etcd/certificates.sh", "etcd/install-member.sh", "<kubeadm/external-etcd.yaml", "./up.sh"];
     expectInOrder(generateReadme({etcdNodes: "own"}), steps);
     expect(generateReadme({})).not.toContain("etcd/certificates.sh");
-    expect(generateReadme({etcdNodes: "own", platform: "nkp"})).toContain(
-      "external etcd cluster, use `--with external-etcd`"
-    );
+    expect(generateReadme({etcdNodes: "own", platform: "nkp"})).toContain("regenerate with `--etcd-nodes shared`");
   });
 
   test("installs cert-manager before the Bare Metal Operator on Metal3", () => {

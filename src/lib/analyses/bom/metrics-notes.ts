@@ -7,6 +7,7 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getSizingMethodTraits} from "../../model/base/basis-traits.js";
 import {getNodeOrInstanceCount} from "../../model/base/bill.js";
 import {createSizingContext} from "../../model/base/context.js";
+import {getPlanOrigin} from "../../model/plan/origin.js";
 import type {Plan} from "../../model/plan/values.js";
 import {runsReceive} from "../../model/tiers/observability/thanos-receive.js";
 import {estimateCompactorDutyCycle} from "../../model/tiers/thanos.js";
@@ -49,3 +50,9 @@ export function listMetricsPoolNotes(plan: Plan, catalog: Catalog): string[] {
         ])
   ];
 }
+
+/** Returns whether any management cluster runs Thanos Receive, which is billed with the pool that monitors it. */
+export const holdsReceive = (plan: Plan): boolean =>
+  getPlanOrigin(plan).sizing.sized.some(({clusterDemand: {load, context}}) =>
+    evaluateAsNumbers(() => runsReceive(load(), context))
+  );

@@ -5,6 +5,7 @@ import {evaluateAsNumbers} from "../../common/engine/value.js";
 import {formatCount, formatList, formatNumber, lowerFirst} from "../../common/text/format.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
+import {resolvePlatformId} from "../../inputs/scenario/platform.js";
 import {getRegionPriceBookId, isHybridFleet} from "../../inputs/scenario/region-providers.js";
 import {usesBareMetalNodes, usesNewOnPremServers} from "../../inputs/scenario/scenario.js";
 import {pricesVmManagers} from "../../inputs/scenario/vm-managers.js";
@@ -66,6 +67,7 @@ export function listPrerequisites(plan: Plan): ManagementClusterPrerequisite[] {
     ...listDataStores(plan),
     ...listWitnesses(plan),
     ...listObjectStores(plan),
+    ...listRegistries(plan, all),
     {
       name: "Backup location",
       managementClusters: all,
@@ -83,6 +85,12 @@ export function listPrerequisites(plan: Plan): ManagementClusterPrerequisite[] {
 
 export const countPrerequisite = ({quantity, managementClusters}: ManagementClusterPrerequisite): number =>
   quantity ?? managementClusters.length;
+
+/** Lists the registry that NKP pulls its images from. Source: NKP 2.19 guide, page 49. */
+function listRegistries({scenario}: Plan, managementClusters: readonly string[]): ManagementClusterPrerequisite[] {
+  if (!resolvePlatformId(scenario).startsWith("nkp")) return [];
+  return [{name: "Image registry", managementClusters, quantity: 1, details: "one that every cluster can reach"}];
+}
 
 /** Lists the host groups of Thanos Receive. Anti-affinity rules alone could put both copies of a series on one server. */
 function listHostGroups(plan: Plan, onPremises: readonly string[]): ManagementClusterPrerequisite[] {

@@ -9,6 +9,7 @@ import {findNkpEditionRow} from "../../model/base/guide.js";
 import {formatLimitUsage} from "../../model/base/limits.js";
 import {withoutOrder} from "../../model/plan/bom-plan.js";
 import {getPlanHardwareTotals} from "../../model/plan/hardware.js";
+import {getMonthlyFigure} from "../../notices/key-figures.js";
 import type {BomTierId} from "../bom/bom.js";
 import {getBomTierToggleState, switchableBomTierIds} from "../bom/switches.js";
 import type {MeasuredVsPredictedValue} from "./evidence.js";
@@ -147,7 +148,8 @@ function describeGap({guide, calculated}: BySizingMethod<SizingMethodPlanAndBom>
   const share = ratio < 1 ? `${formatPercent(ratio)} of` : `${formatNumber(Number(ratio.toFixed(1)))}×`;
   const compute = `has ${share} the vCPU of the calculated sizing`;
 
-  const extra = guide.totals.monthly - calculated.totals.monthly;
+  const {key} = getMonthlyFigure(calculated.plan);
+  const extra = guide.totals[key] - calculated.totals[key];
   if (!extra) return compute;
   return `${compute}, and costs ${formatCurrencyAmount(Math.abs(extra), guide.bom.currency)} ${extra > 0 ? "more" : "less"} per month`;
 }
@@ -166,7 +168,7 @@ function findMismatches(
     );
     if (!only.length) continue;
     const names = formatList(only.map(({tier}) => nameFeatureAddedByBomTier(tier as BomTierId)));
-    const monthly = sum(only, (row) => row[method]?.monthly);
+    const monthly = sum(only, (row) => row[method]?.[getMonthlyFigure(calculated.plan).key]);
     const cost = monthly ? ` (${formatCurrencyAmount(monthly, guide.bom.currency)}/month)` : "";
     mismatches.push({kind: "components", text: `Only ${subject} includes ${names}${cost}.`});
   }

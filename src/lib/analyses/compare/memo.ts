@@ -14,17 +14,18 @@ import {parseSitePriceId} from "../../inputs/scenario/site-prices.js";
 import {formatTcoLabel, listUnmodeledCosts} from "../../model/cost/cost.js";
 import type {BomPlan} from "../../model/plan/bom-plan.js";
 import {formatPriceDateRange} from "../../notices/cost-notices.js";
-import {describeInfeasibility, describeManagementClusters, describeMissingPrice} from "../../notices/headline.js";
+import {describeManagementClusters} from "../../notices/headline.js";
 import {listUnusedPriceWarnings} from "../../notices/plan-notices.js";
+import type {Problem} from "../../notices/problems.js";
 import {noticeCodesDuplicatingForecastActions} from "../../notices/sizing-notices.js";
-import {describeInfeasibilityOrExceededLimit} from "../../notices/summary.js";
 import {nameIncludedLicenses} from "../../notices/workload-licenses.js";
+import {APPROVAL_CODE} from "../decision/approval-problems.js";
 import {type Risk, withoutInputHints} from "../decision/design-risks.js";
 import {listLargestExcludedCosts} from "../decision/excluded-costs.js";
+import {listProblems} from "../decision/problems.js";
 import {stateRisk} from "../decision/remedies.js";
 import {isCoveredElsewhere, isWarning} from "../decision/risk-kinds.js";
 import {MAX_TOP_RISKS, rankRisks} from "../decision/risks.js";
-import {findForecastMisses} from "../designs/assessment/requirements.js";
 import {describeUnsurvived, survivedFailureLabels} from "../designs/assessment/survival.js";
 import {formatBeforeLicenses, lacksHypervisorPrice} from "../designs/break-even.js";
 import type {Offer} from "../designs/offers/offer.js";
@@ -92,10 +93,13 @@ export function buildDecisionMemo(
 ): DecisionMemo {
   const plan = bomPlan.ordered;
   const forecast = forecastGrowth(bomPlan.inputs, catalog, date);
-  const obstacle = describeInfeasibility(plan, catalog) || describeMissingPrice(plan);
-  const problem = describeInfeasibilityOrExceededLimit(plan, catalog);
+  const problems = listProblems(forecast);
+  const listMessages = (isListed: (problem: Problem) => unknown) =>
+    problems.filter(isListed).map(({message}) => message);
+  const [obstacle = ""] = listMessages(({severity, code}) => severity === "blocker" || code === "no-price");
+  const [problem = ""] = listMessages(({severity, isLimit}) => severity === "blocker" || isLimit);
   const shortfall = unsurvived ? [describeUnsurvived(unsurvived, catalog)] : [];
-  const misses = [...shortfall, ...findForecastMisses(forecast).map(({message}) => message)];
+  const misses = [...shortfall, ...listMessages(({severity}) => severity === "requirements")];
   const redundancyGap = explainMissingNPlusOneRedundancy(analyzeZoneClusterAndRegionOutages(plan, catalog), catalog);
   const actions = buildActionPlan(forecast, catalog).map((action) => formatActionWithDeadlineAndReason(action, date));
 
@@ -117,7 +121,9 @@ export function buildDecisionMemo(
 
   const warnsOfRisk = !obstacle && top[0]?.kind === "decisive";
   const biggest = warnsOfRisk && (problem ? risks[0] : formatMessage(catalog, "biggest-risk", {risk: risks[0]}));
-  const warnings = obstacle ? [] : [...misses, problem, biggest || ""];
+  const warnings = obstacle
+    ? []
+    : [...listMessages(({code}) => code === APPROVAL_CODE), ...misses, problem, biggest || ""];
   const workloadLicensesUsd = sumWorkloadLicenses(forecast);
   return {
     title: formatMessage(catalog, "memo-title", {name: bomPlan.inputs.name}),
@@ -132,7 +138,7 @@ export function buildDecisionMemo(
     warnsOfRisk,
     remedies: stated.flatMap(({remedy}) => (remedy && remedy.changes !== failover?.changes ? remedy : [])),
     failover,
-    decision: problem || misses.length ? "" : describeRequestedDecision(forecast, Boolean(redundancyGap)),
+    decision: obstacle || problem || misses.length ? "" : describeRequestedDecision(forecast, Boolean(redundancyGap)),
     guideGap: describeGuideGap(bomPlan, catalog),
     excludedCosts: listLargestExcludedCosts(bomPlan, catalog),
     risks: risks.toSpliced(Number(warnsOfRisk), 0, ...shortfall).filter(Boolean),

@@ -4,7 +4,6 @@
 import {splitSentences} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
-import {findNumericPerformanceTarget} from "../../model/demand/targets.js";
 import {isWorkable} from "../../model/evaluation/violations.js";
 import {listRemoteManagementPairs} from "../../model/placement/latency.js";
 import {findLoadMargin, fitsWithLoad, toMarginParams} from "../../notices/other-load.js";
@@ -43,7 +42,6 @@ export function listDesignRisks(forecast: GrowthForecast): Risk[] {
   };
   return [
     checkLifetime(forecast),
-    checkEtcdDisk(forecast),
     fromWarning("hosted-from-afar"),
     fromWarning("latency"),
     checkHardwareWait(forecast),
@@ -61,13 +59,6 @@ function checkLifetime({months, plan, catalog}: GrowthForecast): Risk | undefine
   const params = {date: formatForecastDate(failing.fleet.date), reason: explainWhyLayoutIsRuledOut(failing.plan)};
   const kind = plan.scenario.lockHardware ? "design" : "decisive";
   return {id: "outgrown", kind, text: formatMessage(catalog, "risk/outgrown", params)};
-}
-
-function checkEtcdDisk({plan: {scenario, targets}, catalog}: GrowthForecast): Risk | undefined {
-  const target = findNumericPerformanceTarget(targets, "fsync-p99");
-  const latency = scenario.etcdDiskMs;
-  if (latency === "none" || !target || latency <= target || scenario.managedControlPlane) return undefined;
-  return {id: "slow-disk", kind: "decisive", text: formatMessage(catalog, "risk/slow-disk", {latency, target})};
 }
 
 /**

@@ -3,12 +3,16 @@
 import {max, sum} from "d3-array";
 import {getDisplayCurrency} from "../../common/text/currency.js";
 import {splitSentences} from "../../common/text/format.js";
+import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import {isConfined} from "../../inputs/scenario/residency.js";
+import {getHostRegion} from "../../model/base/host-region.js";
 import {countManageableClusters} from "../../model/plan/capacity.js";
 import {describeLicenses} from "../../notices/workload-licenses.js";
 import {groupBom} from "../bom/groups.js";
 import {listDesignRisks} from "../decision/design-risks.js";
 import {estimateWorkloadFees} from "../decision/excluded-costs.js";
+import {priceBucketReplica} from "../designs/offers/bucket-replica.js";
+import type {Offer} from "../designs/offers/offer.js";
 import {type DesignFigures, measureDesign} from "../designs/options/figures.js";
 import {type LargestFailures, summarizeLargestFailures} from "../failure/largest.js";
 import type {GrowthForecast} from "../growth/forecast.js";
@@ -49,6 +53,8 @@ export interface ColumnOutlook extends LargestFailures {
   readonly failsOver: boolean;
   /** The longest round trip in ms after that failover, if it exceeds the maximum. */
   readonly slowTakeoverMs: number | undefined;
+  /** The replica that would keep the metrics history through the loss of `region`, with its price. */
+  readonly replica: Pick<Offer, "changes" | "shortPrice"> | undefined;
   /** The title of the risk that could change the decision, or "". Amounts are in USD. */
   readonly risk: string;
 }
@@ -83,9 +89,15 @@ function assessOutlook(forecast: GrowthForecast, region: string): ColumnOutlook 
   const {isCovered, unmanaged} = failures.regionFailure;
   const {demand, scenario} = forecast.plan;
   const isHub = demand.managementClusters.some((cluster) => cluster.region === region);
+  // A bucket that data residency keeps in another region than the home's gets no replica.
+  const losesSharedBucket =
+    failures.historyRegions.includes(region) && region === getHostRegion(GLOBAL_REGION, scenario);
+  const replica =
+    losesSharedBucket && priceBucketReplica(forecast.bomPlan.inputs, forecast.catalog, forecast.growth.today);
   return {
     ...failures,
     region,
+    replica: replica ? {changes: replica.changes, shortPrice: replica.shortPrice} : undefined,
     failsOver: isCovered && isHub && (unmanaged > 0 || !isConfined(region, scenario)),
     slowTakeoverMs: max(toLinkRows(forecast.plan, forecast.catalog), ({failedHub, slow, roundTripMs}) =>
       failedHub === region && slow ? roundTripMs : undefined

@@ -3,7 +3,7 @@
 import {formatCount, lowerFirst} from "../../common/text/format.js";
 import type {BomTierId} from "../../inputs/tiers/registry.js";
 import {getPurchasedServerCount, lacksPrices} from "../../model/plan/hardware.js";
-import {describeInfeasibilityOrExceededLimit} from "../../notices/summary.js";
+import {describeDesignProblem} from "../../notices/problems.js";
 import {buildBom, getBomTierName} from "../bom/bom.js";
 import {formatMachineCount} from "../bom/groups.js";
 import type {GrowthForecast} from "../growth/forecast.js";
@@ -21,7 +21,7 @@ export interface PlanOutline {
   readonly hasProblem: boolean;
 }
 
-export function outlinePlan({plan, catalog, money, growth}: GrowthForecast): PlanOutline {
+export function outlinePlan({plan, money, growth}: GrowthForecast): PlanOutline {
   const {lines} = buildBom(plan);
   const servers = getPurchasedServerCount(plan.provisioned)?.plan;
   return {
@@ -30,7 +30,7 @@ export function outlinePlan({plan, catalog, money, growth}: GrowthForecast): Pla
     managementClusters: plan.management.clusters,
     hardware: servers ? formatCount(servers, "servers") : formatMachineCount(lines),
     tiers: [...new Set(lines.flatMap(({tier}) => tier ?? []))],
-    hasProblem: describeInfeasibilityOrExceededLimit(plan, catalog) !== ""
+    hasProblem: describeDesignProblem(plan) !== ""
   };
 }
 

@@ -8,10 +8,10 @@ import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
+import {completeScenario} from "../../inputs/scenario/scenario.js";
+import {getTestedMachines, TESTED_MACHINES_OVERRIDE_ID} from "../../model/base/tested-machines.js";
 import {formatTcoLabel} from "../../model/cost/cost.js";
 import {forecastGrowth} from "../growth/forecast.js";
-
-const PARAMETER_ID = "tested/machine";
 
 /** The TCO in USD with the plan's maximum of Machines per management cluster, and with a lower and a higher one. */
 export interface TestedMachinesEffect {
@@ -32,7 +32,7 @@ export function findTestedMachinesEffect(
   catalog: Catalog,
   today: string
 ): TestedMachinesEffect | undefined {
-  const likely = getRowById(applyOverrides(catalog, input).largestRuns, "machine", "demand/largest-runs.csv").objects;
+  const likely = getTestedMachines(completeScenario(input, catalog), applyOverrides(catalog, input)).objects;
   const {low, high} = getRowById(catalog.spreads, "tested-machines", "risk/spreads.csv");
   const [from, to] = [Math.ceil(low * likely), Math.ceil(high * likely)];
 
@@ -40,12 +40,12 @@ export function findTestedMachinesEffect(
   if (!money || (max(months, ({fleet}) => fleet.machines) ?? 0) <= from) return undefined;
 
   const priceAt = (machines: number) => {
-    const changed = {...input, overrides: {...input.overrides, [PARAMETER_ID]: machines}};
+    const changed = {...input, overrides: {...input.overrides, [TESTED_MACHINES_OVERRIDE_ID]: machines}};
     return forecastGrowth(changed, applyOverrides(catalog, changed), today).money?.tco ?? money.tco;
   };
   const [atFrom, atTo] = [priceAt(from), priceAt(to)];
   if (Math.abs(atFrom - money.tco) < 1 && Math.abs(atTo - money.tco) < 1) return undefined;
-  return {parameter: PARAMETER_ID, months: money.months, likely, from, to, tco: money.tco, atFrom, atTo};
+  return {parameter: TESTED_MACHINES_OVERRIDE_ID, months: money.months, likely, from, to, tco: money.tco, atFrom, atTo};
 }
 
 export function describeTestedMachinesEffect(

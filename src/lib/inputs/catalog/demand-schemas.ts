@@ -171,7 +171,7 @@ export const addonOperatorApiLoadSchema = createRowSchemaWithCitation({
  * A table row for the largest number of objects of one resource type that a published test ran in a single cluster.
  */
 export const maxTestedObjectCountSchema = createRowSchemaWithCitation({
-  id: enumCellSchema(["machine", ...addOnOperatorIds]),
+  id: enumCellSchema(["machine", "machine-v1.15", ...addOnOperatorIds]),
   label: textCellSchema,
   /** The resource name as it appears in API server metrics. */
   resource: textCellSchema,

@@ -10,7 +10,8 @@ export const factIds = [
   "discount",
   "applications",
   "growth",
-  "pods"
+  "pods",
+  "quota"
 ] as const;
 
 export type FactId = (typeof factIds)[number];

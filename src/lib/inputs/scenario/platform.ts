@@ -60,8 +60,8 @@ export const lacksPool = (role: string, scenario: PlatformSettings): boolean =>
   missingPools[resolvePlatformId(scenario)]?.includes(role) ?? false;
 
 /**
- * Returns whether a role's nodes would be of no use to the platform. NKP's etcd is the exception, because the scaling
- * guide dedicates it and the generated files can set it up.
+ * Returns whether the site offers no switch for a role's nodes. NKP's etcd keeps its switch, so that users can price the
+ * dedicated etcd of the scaling guide.
  */
 export const cannotUsePool = (role: string, scenario: PlatformSettings): boolean =>
   lacksPool(role, scenario) && !resolvePlatformId(scenario).startsWith("nkp");
@@ -72,6 +72,27 @@ const configuredPlatformIds: readonly PlatformId[] = ["cluster-api", "flux", "ar
 /** Returns whether the generated files can set the kubelet's options on the workers of a management cluster. */
 export const canConfigureKubelet = (scenario: PlatformSettings & Pick<ScenarioInput, "managedControlPlane">): boolean =>
   !scenario.managedControlPlane && configuredPlatformIds.includes(resolvePlatformId(scenario));
+
+/** The override with which a user gives the etcd quota, in GiB. */
+export const ETCD_QUOTA_OVERRIDE_ID = "limit/etcd-db";
+
+/** The rule in rules.csv with the quota of an etcd that nobody configures. */
+export const DEFAULT_QUOTA_RULE = "etcd-default-quota";
+
+/**
+ * The installers of these platforms build the control plane, and publish no larger quota than etcd's default. Rancher
+ * and Palette run on a generated control plane, and OpenShift sets 8 GiB. Sources: the `Etcd` type of Nutanix's runtime
+ * extensions, which has only an image, and `backendQuotaGiB` in OpenShift's API.
+ */
+const defaultQuotaPlatformIds: readonly PlatformId[] = ["nkp", "nkp-starter", "gdc", "aks-local"];
+
+/** Returns the ID of the rule with the etcd quota, if that is below the recommended one and no generated file raises it. */
+export function findInstalledQuotaRule(
+  scenario: PlatformSettings & Pick<Scenario, "managedControlPlane" | "priceBook">
+): string | undefined {
+  if (scenario.managedControlPlane) return scenario.priceBook === "gcp" ? "gke-etcd-quota" : undefined;
+  return defaultQuotaPlatformIds.includes(resolvePlatformId(scenario)) ? DEFAULT_QUOTA_RULE : undefined;
+}
 
 /**
  * Returns whether the site offers a choice of sizing method. The guide describes only NKP, but a scenario that already

@@ -1,25 +1,27 @@
-// Prorates the hypervisor license over the hosts that the user listed. Their cores decide the license, so it is not part
-// of the cost of the price book's host.
+// Prorates the hypervisor license over existing hosts, whether the user listed them or not. The VMs pay for the cores
+// of the hosts that they fill, so the license is not part of their weighted share of a host's other costs.
 
 import {sum} from "d3-array";
 import {sumValuesBy} from "../../common/engine/common-formulas.js";
 import {buildLowPlanHigh} from "../../common/engine/estimates.js";
 import {createValueCitingScenarioField, evaluateAsNumbers, figure} from "../../common/engine/value.js";
 import type {TraceableBomLine} from "../base/bill.js";
+import {readOnPremPrice} from "./chargeback-rates.js";
 import {getListedHosts} from "./existing-hosts.js";
 import {isObjectStorageBomLine} from "./host-packing.js";
 import {computeRequiredCores} from "./hosts.js";
-import {countLicensedCores, licensesListedHosts} from "./licensed-cores.js";
+import {countLicensedCores, HYPERVISOR_LICENSE_PRICE_ID} from "./licensed-cores.js";
 import {getOnPremCostParameter, type PricingContext, type TraceableCostLine} from "./pricing.js";
 import {createOnPremCostLine} from "./servers.js";
 
 /** Prices the share of a region's licensed cores that some VMs use: that of its CPU or its memory, whichever is larger. */
-export function priceListedHostLicense(
+export function priceExistingHostLicense(
   region: string,
   lines: readonly TraceableBomLine[],
   pricing: PricingContext
 ): TraceableCostLine[] {
-  const vms = licensesListedHosts(pricing) ? lines.filter((line) => !isObjectStorageBomLine(line)) : [];
+  const hasPrice = readOnPremPrice(HYPERVISOR_LICENSE_PRICE_ID, pricing.scenario, pricing.book) > 0;
+  const vms = hasPrice ? lines.filter((line) => !isObjectStorageBomLine(line)) : [];
   if (!vms.length) return [];
 
   const hosts = evaluateAsNumbers(() => sumListedHosts(region, pricing));

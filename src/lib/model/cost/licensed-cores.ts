@@ -8,8 +8,7 @@ import {getRegionProvider} from "../../inputs/scenario/region-providers.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
 import {createSizingContext} from "../base/context.js";
 import {isUserSupplied} from "../base/cost-parameters.js";
-import {readOnPremPrice, usesExistingHosts} from "./chargeback-rates.js";
-import type {PricingContext, RateContext} from "./pricing.js";
+import type {RateContext} from "./pricing.js";
 
 /** The ID of the annual hypervisor license price per host core. */
 export const HYPERVISOR_LICENSE_PRICE_ID = "onprem/licence-usd-per-core";
@@ -26,12 +25,6 @@ export function usesNominalLicense(rates: RateContext): boolean {
     !isUserSupplied(HYPERVISOR_LICENSE_PRICE_ID, rates)
   );
 }
-
-/** Returns whether a license has a price, and the user listed the cores of the existing hosts that it covers. */
-export const licensesListedHosts = ({scenario, book}: PricingContext): boolean =>
-  usesExistingHosts(scenario) &&
-  readOnPremPrice(HYPERVISOR_LICENSE_PRICE_ID, scenario, book) > 0 &&
-  Object.keys(scenario.ownHosts).some((key) => key.startsWith("cores"));
 
 /** Returns the cores to license on one server of a region. vSphere has a minimum. */
 export function countLicensedCores(

@@ -28,7 +28,7 @@ import {findCostParameterRow, isUserSupplied} from "../base/cost-parameters.js";
 import {usesDataFoundation} from "../demand/data-foundation.js";
 import {averagePaidPrice, type PaidLot} from "./average-price.js";
 import {scaleToSet} from "./drive-sets.js";
-import {countLicensedCores, licensesListedHosts} from "./licensed-cores.js";
+import {countLicensedCores} from "./licensed-cores.js";
 import {cacheByRates} from "./price-cache.js";
 import {
   createCostLine,
@@ -232,7 +232,7 @@ export function computeDepreciationShareOfHostCost(pricing: PricingContext, regi
     "ratio",
     fractionOfTotalFormula,
     share,
-    computeServerMonthlyCost(pricing, "", region, !licensesListedHosts(pricing))
+    computeServerMonthlyCost(pricing, "", region, false)
   );
 }
 

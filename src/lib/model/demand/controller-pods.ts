@@ -149,13 +149,21 @@ function estimateCacheMemory(
 ): LowLikelyHigh<ModelValue> {
   const memoryPer = (unit: string) => constant(`${id}-memory-per-${unit}`);
   const memory = figure(`${capiControllerManagerDisplayNames[id]} cache memory`, "MiB");
-  // Versions before v1.5 have their own coefficient.
-  if (id === "cabpk" && !isBeforeCapiV1_5(capiVersion) && !isVersionAtLeast(capiVersion, "v1.14"))
-    return memory`(${memoryPer("cluster")} × ${load.clusters} + ${memoryPer("machine")} × ${load.machines}) × ${constant("cabpk-older-cache")}`;
+  const factor = findCacheFactor(id, capiVersion);
+  if (factor)
+    return memory`(${memoryPer("cluster")} × ${load.clusters} + ${memoryPer("machine")} × ${load.machines}) × ${constant(factor)}`;
   if (id !== "infrastructure")
     return memory`${memoryPer("cluster")} × ${load.clusters} + ${memoryPer("machine")} × ${load.machines}`;
   const size = {label: "Provider cache size", unit: "MB"};
   return memory`${memoryPer("byte")} × ${sumOverClustersAndMachines(size, counts.cachedKB, load, sumOfProductsDividedBy1000Formula)} MB in GiB × 1024`;
+}
+
+/** Returns the ID of the constant that scales a cache as measured on v1.14 to another version, if it differs there. */
+function findCacheFactor(id: CapiControllerManagerId, capiVersion: string): string | undefined {
+  if (id === "core" && isVersionAtLeast(capiVersion, "v1.15")) return "core-newer-cache";
+  // Versions before v1.5 have their own coefficient.
+  const isOlder = !isBeforeCapiV1_5(capiVersion) && !isVersionAtLeast(capiVersion, "v1.14");
+  return id === "cabpk" && isOlder ? "cabpk-older-cache" : undefined;
 }
 
 function computeProviderReconcileRate(load: ManagedMachineCountsByRole, context: ClusterContext): ModelValue {

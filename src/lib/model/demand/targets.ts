@@ -3,6 +3,7 @@
 import {least} from "d3-array";
 import {maxFormula, minFormula, percentOfTotalFormula} from "../../common/engine/common-formulas.js";
 import {type Formula, formula} from "../../common/engine/formula.js";
+import {memoize} from "../../common/engine/memoize.js";
 import {
   branchOnModelValues,
   createValueCitingTableCell,
@@ -25,10 +26,12 @@ import {
   type ScalingGuideTierId
 } from "../../inputs/catalog/vocabulary.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
+import {ETCD_QUOTA_OVERRIDE_ID, findInstalledQuotaRule} from "../../inputs/scenario/platform.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
-import {createFormulaContext, type FormulaContext} from "../base/context.js";
+import {type ClusterContext, createFormulaContext, type FormulaContext} from "../base/context.js";
 import type {ScalingGuideTierAndPosition} from "../base/guide.js";
 import {cacheInPlanner} from "../base/planner.js";
+import {getEtcdQuotaGiB} from "./etcd-quota.js";
 
 /** A performance target or recommended setting for etcd or the API server, such as fsync latency, with its source. */
 export interface TraceablePerformanceTarget {
@@ -107,7 +110,7 @@ function buildTargets(
     chooseTarget(role, metric, listCandidates(metric[0], tier, row, context), context);
   const published = etcdMetrics.map(choose(host));
   const etcd = published.map((target) => adjustForRtt(matchFsyncLatency(target, published), context));
-  return [...etcd.flatMap((target) => addQuotaAlarm(target, context)), ...apiMetrics.map(choose("control-plane"))];
+  return [...etcd, ...apiMetrics.map(choose("control-plane"))];
 }
 
 function chooseTarget(
@@ -259,11 +262,15 @@ function adjustForRtt(
   return {...target, value, alternatives};
 }
 
-function addQuotaAlarm(
-  target: TraceablePerformanceTarget,
-  {catalog, rule}: FormulaContext<TargetSettingKey>
-): TraceablePerformanceTarget[] {
-  if (target.metric !== "quota" || typeof target.value === "string") return [target];
+/** Replaces the recommended quota with the one that the cluster will have, and adds its alert threshold. */
+function planQuota(recommended: TraceablePerformanceTarget, context: ClusterContext): TraceablePerformanceTarget[] {
+  const {catalog, rule, scenario} = context;
+  const isRecommended = !findInstalledQuotaRule(scenario) && !Object.hasOwn(scenario.overrides, ETCD_QUOTA_OVERRIDE_ID);
+  const target = {
+    ...recommended,
+    value: getEtcdQuotaGiB(context),
+    ...(!isRecommended && {reason: "Your quota, or else the one that the control plane is installed with"})
+  };
   const row = getModelParameterRow(catalog, "quota-alarm");
   const value = figure(
     recommendedControlPlaneSettingLabels["quota-alarm"],
@@ -320,11 +327,15 @@ const getCachedTargets = cacheInPlanner(targetSettingKeys, (settings, tier: Scal
 export function selectPerformanceTargets(
   tier: ScalingGuideTierAndPosition["tier"],
   clusters: ModelValue,
-  context: FormulaContext<TargetSettingKey>
+  context: ClusterContext
 ): readonly TraceablePerformanceTarget[] {
   const rowIndex = branchOnModelValues(
     (count) => context.catalog.storagePerformance.findLastIndex((row) => row.clustersFrom <= count),
     clusters
   );
-  return getCachedTargets(context, tier, rowIndex);
+  return withPlannedQuota(getCachedTargets(context, tier, rowIndex), context);
 }
+
+const withPlannedQuota = memoize((targets: readonly TraceablePerformanceTarget[], context: ClusterContext) =>
+  targets.flatMap((target) => (target.metric === "quota" ? planQuota(target, context) : target))
+);

@@ -31,6 +31,7 @@ import {
   type ValuesByScalingUnit
 } from "../base/context.js";
 import {type CapacityLimitUsage, createCapacityLimitUsage, selectByMaxValue} from "../base/limits.js";
+import {getTestedMachines} from "../base/tested-machines.js";
 import {listApiLoadPerNonCapiOperator, type OperatorApiServerLoad} from "../demand/platform.js";
 import type {CapacityLimitCheckInput, CountLimitCheckInput} from "./limit-check.js";
 
@@ -174,8 +175,10 @@ const listResourceTypes = memoize((catalog: Catalog, provider: InfrastructurePro
  * Finds the benchmark that ran the most objects of `kind`, or returns `undefined` if there is none. `kind` is an
  * operator ID, a Kubernetes resource name, or "machine" for resource types with one object per machine.
  */
-const findLargestBenchmark = (kind: string, {catalog}: ClusterContext) =>
-  catalog.largestRuns.find(({id, resource}) => id === kind || resource === kind);
+function findLargestBenchmark(kind: string, {scenario, catalog}: ClusterContext) {
+  const run = catalog.largestRuns.find(({id, resource}) => id === kind || resource === kind);
+  return run?.id === "machine" ? getTestedMachines(scenario, catalog) : run;
+}
 
 /**
  * Compares an object count with the largest count that a benchmark has run successfully. A tested size is not a

@@ -11,6 +11,7 @@ import {
   toNumberFromOneSample
 } from "../../common/engine/value.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
+import {lacksPool} from "../../inputs/scenario/platform.js";
 import {isQuorumPool} from "../../inputs/scenario/pool-choices.js";
 import type {BomLineHardware, TraceableBomLine} from "../base/bill.js";
 import type {SizedManagementCluster} from "../cluster/size-cluster.js";
@@ -109,9 +110,8 @@ function carryOverCluster(
         : []
       : getAutomatic().filter(({role}) => isQuorumPool(role));
     const enlarged = keeps ? [...missing, ...owned] : enlargeOwnedPools([...missing, ...owned], demand);
-    const pools = enlarged.map((pool) =>
-      isOwnedPool(pool) && findPool(missing, "etcd") ? {...pool, hostsEtcd: false} : pool
-    );
+    const movesEtcd = findPool(missing, "etcd") && !lacksPool("etcd", demand.context.scenario);
+    const pools = enlarged.map((pool) => (isOwnedPool(pool) && movesEtcd ? {...pool, hostsEtcd: false} : pool));
     const getDiskGB = (pool: NodePool) => computeRequiredDisk(pool, pools, demand.load(), demand.context);
     return pools.map((pool) => (isOwnedPool(pool) ? resizePool(pool, {storageGB: getDiskGB(pool)}) : pool));
   }

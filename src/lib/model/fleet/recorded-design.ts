@@ -12,6 +12,7 @@ import {
   type OwnedService
 } from "../../inputs/scenario/approval.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
+import {lacksPool} from "../../inputs/scenario/platform.js";
 import {CANARY_ENVIRONMENT} from "../../inputs/scenario/pool-choices.js";
 import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {getBomComponentRoleDefinition} from "../../inputs/tiers/registry.js";
@@ -84,6 +85,8 @@ export function recordPools(design: Design): Pick<OwnedHardware, "clusters" | "g
 /** How recorded pools are restored. */
 interface RestoreOptions extends Pick<Scenario, "basis"> {
   readonly keepsChosenSizes: boolean;
+  /** Whether etcd runs on the control plane, even beside a pool for it. */
+  readonly isEtcdStacked: boolean;
 }
 
 function restorePool(pool: OwnedPool, hostsEtcd: boolean, options: RestoreOptions, isService = false): Pool {
@@ -114,8 +117,9 @@ function restorePool(pool: OwnedPool, hostsEtcd: boolean, options: RestoreOption
 }
 
 function restorePools({pools}: OwnedClusters, options: RestoreOptions): Pool[] {
-  const etcdRole = pools.some(({role}) => role === "etcd") ? "etcd" : "control-plane";
-  return pools.map((pool) => restorePool(pool, pool.role === etcdRole, options));
+  const isStacked = options.isEtcdStacked || pools.every(({role}) => role !== "etcd");
+  const runsEtcd = ({role}: OwnedPool) => role === "etcd" || (role === "control-plane" && isStacked);
+  return pools.map((pool) => restorePool(pool, runsEtcd(pool), options));
 }
 
 /** Lists the recorded management clusters whose environment, region and provider the fleet still has. */
@@ -147,7 +151,7 @@ export function restoreDesign(
   keepsChosenSizes = false
 ): Design | undefined {
   const {scenario} = context;
-  const options = {basis: scenario.basis, keepsChosenSizes};
+  const options = {basis: scenario.basis, keepsChosenSizes, isEtcdStacked: lacksPool("etcd", scenario)};
   const usable = listUsableClusters(context);
   const [canary] = usable.filter(({environment}) => environment === CANARY_ENVIRONMENT);
   const byEnvironment = groups(

@@ -4,8 +4,12 @@ import {sum} from "d3-array";
 import {isSameData} from "../../common/engine/memoize-by-value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {SavedResult, ScenarioInput} from "../../inputs/scenario/fields.js";
+import type {ScenarioWithAlternatives} from "../../inputs/scenario/link.js";
+import {ETCD_QUOTA_OVERRIDE_ID, findInstalledQuotaRule} from "../../inputs/scenario/platform.js";
 import {listRegionNames} from "../../inputs/scenario/region-references.js";
 import {findResult, omitResult} from "../../inputs/scenario/saved-result.js";
+import {completeScenario} from "../../inputs/scenario/scenario.js";
+import {getCapacityLimitRow} from "../base/context.js";
 import type {Counts} from "../design/design.js";
 import {hasAutomaticCount} from "../fleet/lookahead.js";
 import {countBySubfleet} from "../fleet/size-design.js";
@@ -27,8 +31,27 @@ type SavedClusters = Pick<SavedResult, "counts" | "placement">;
  *
  * @param catalog the catalog of `prepareScenario()`
  */
-export const openSavedPlan = (input: ScenarioInput, catalog: Catalog): ScenarioInput =>
-  keepClusters(input, findResult(input, catalog), catalog);
+export const openSavedPlan = (
+  input: ScenarioInput,
+  catalog: Catalog,
+  parsed: Pick<ScenarioWithAlternatives, "lostRecord"> = {}
+): ScenarioInput => keepClusters(input, findResult(input, catalog) ?? recallClusters(input, parsed, catalog), catalog);
+
+/**
+ * Returns the management clusters of a plan that an earlier release stored without a result. Those releases planned on
+ * the largest etcd quota, so only a plan with a lower one can differ. The result is `undefined` for any other plan.
+ */
+export function recallClusters(
+  input: ScenarioInput,
+  {lostRecord}: Pick<ScenarioWithAlternatives, "lostRecord">,
+  catalog: Catalog
+): SavedClusters | undefined {
+  if (!lostRecord?.isAbsent || input.approved) return undefined;
+  if (!findInstalledQuotaRule(completeScenario(input, catalog))) return undefined;
+
+  const overrides = {[ETCD_QUOTA_OVERRIDE_ID]: getCapacityLimitRow("etcd-db", catalog).value, ...input.overrides};
+  return {counts: getCounts(plan({...input, overrides}, catalog))};
+}
 
 /** Returns a scenario's settings, with those of `findKeptSettings()`. */
 export function keepClusters(input: ScenarioInput, saved: SavedClusters | undefined, catalog: Catalog): ScenarioInput {

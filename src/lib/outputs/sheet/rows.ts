@@ -182,7 +182,8 @@ const createRegionFailureRow = (sheet: ComparisonSheet): Row => ({
     if (!Object.hasOwn(counts, outlook.region)) return {text: "Not in its fleet"};
 
     const {unmanaged, brief, impact} = outlook.regionFailure;
-    const history = outlook.historyRegions.includes(outlook.region) ? "Metrics history is lost" : "";
+    const loss = outlook.historyRegions.includes(outlook.region) ? "Metrics history is lost" : "";
+    const history = outlook.replica ? `${loss}. A replica keeps it (${outlook.replica.shortPrice})` : loss;
     const distance = outlook.slowTakeoverMs && `Then ${formatMs(outlook.slowTakeoverMs)}, over the limit`;
     const proviso = level === "none" && "While it has unused capacity";
     if (outlook.failsOver)

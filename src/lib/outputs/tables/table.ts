@@ -2,7 +2,7 @@
 
 import {type CsvCell, formatCsv} from "../../common/text/format.js";
 import type {Plan} from "../../model/plan/values.js";
-import {listInfeasibilityReasons} from "../../notices/plan-notices.js";
+import {listBlockers} from "../../notices/problems.js";
 
 export interface ReadableTable {
   readonly title: string;
@@ -36,7 +36,7 @@ export const formatTableCsv = ({headings, csvHeadings, rows, warning}: ReadableT
 
 /** Says why a plan cannot be built, or returns "". */
 export function warnIfInfeasible(plan: Plan): string {
-  const reasons = listInfeasibilityReasons(plan);
+  const reasons = listBlockers(plan).map(({reason}) => reason);
   return reasons.length ? `This plan cannot be built. ${reasons.join(" ")}` : "";
 }
 

@@ -26,7 +26,8 @@ import {describeServersToOrder} from "../../notices/headline.js";
 import {describeMonthly, describePlacement, describeUpfront, getMonthlyFigure} from "../../notices/key-figures.js";
 import {describeNeed} from "../../notices/need.js";
 import {listUnusedPriceWarnings} from "../../notices/plan-notices.js";
-import {describeClusterCountReason, describeProblemForLead, describeSizedFleet} from "../../notices/summary.js";
+import {describeProblemForLead} from "../../notices/problems.js";
+import {describeClusterCountReason, describeSizedFleet} from "../../notices/summary.js";
 
 export interface SavedFigures {
   readonly bomPlan: BomPlan;
@@ -43,7 +44,7 @@ export function formatSummary(title: string, figures: SavedFigures): string {
   const {bomPlan, catalog, forecast, risk, today} = figures;
   const {provisioned, cost} = bomPlan.ordered;
   const bom = buildOrderBom({bomPlan, money: forecast.money});
-  const problem = describeProblemForLead(bomPlan.ordered, catalog);
+  const problem = describeProblemForLead(bomPlan.ordered);
   const warnings = [
     problem,
     ...listUnusedPriceWarnings(bomPlan.ordered).map(({message}) => message),

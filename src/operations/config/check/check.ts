@@ -28,6 +28,7 @@ import {
   type ServiceAccountReference,
   type UnrecognizedContainer
 } from "./find.js";
+import {isNewerThanCatalog} from "./newer-release.js";
 import {disablesWatchCache, expandShellDefaults, type FlagValueProblem, validateFlagValue} from "./values.js";
 
 /** The result of checking the flags and service accounts in a configuration text. */
@@ -42,6 +43,8 @@ export interface FlagValidationResult {
    * The number of flags that were skipped because Headroom knows only some of their component's flags, and not these.
    */
   readonly unlisted: number;
+  /** The releases, such as "core v1.16.0", whose flags were skipped because they are newer than Headroom's data. */
+  readonly newerReleases: readonly string[];
   readonly unknown: readonly UnrecognizedContainer[];
   readonly isEmpty: boolean;
   readonly sentence: string;
@@ -94,6 +97,8 @@ interface FlagResult extends Pick<FlagOccurrence, "component" | "name" | "versio
   readonly finding: FlagValidationIssue | undefined;
   readonly isTooOld: boolean;
   readonly isValueUnchecked: boolean;
+  /** It names the release if that is newer than the flag catalog. The flag is then not judged. */
+  readonly newerRelease?: string;
 }
 
 /** The component versions that flags are checked against. */
@@ -118,7 +123,8 @@ export function validateFlagsAndServiceAccounts(
   const found = findFlagsInText(text, tables);
   const lists = found.unattributed.map((flags) => ({flags, component: guessComponent(flags, tables)}));
   const guessed = lists.flatMap(({flags, component}) => (component ? flags.map((flag) => ({...flag, component})) : []));
-  const uses = [...found.flags, ...guessed].map((use) => checkFlagUse(use, versions, tables));
+  const all = [...found.flags, ...guessed].map((use) => checkFlagUse(use, versions, tables));
+  const uses = all.filter(({newerRelease}) => !newerRelease);
 
   const known = uses.filter((use) => isFlagInCatalog(use, tables) || isComplete(use.component));
   const accounts = found.accounts.filter(({namespace}) => tables.managers.some((row) => row.namespace === namespace));
@@ -135,6 +141,7 @@ export function validateFlagsAndServiceAccounts(
     ),
     accounts: accounts.length,
     unlisted: uses.length - known.length,
+    newerReleases: [...new Set(all.flatMap(({newerRelease}) => newerRelease ?? []))],
     unknown: [
       ...found.unknown,
       ...lists.flatMap(({flags, component}) =>
@@ -154,6 +161,14 @@ export function checkFlagUse(
 ): FlagResult {
   const use = {...original, version: resolveVersion(original, versions, tables)};
   const {component, name, value, line, isGuess, version} = use;
+  // An etcd without a version of its own comes with its Kubernetes release.
+  const release =
+    component === "etcd" && !version ? ({component: "kubeadm", version: original.kubernetes} as const) : use;
+  if (isNewerThanCatalog(release, tables)) {
+    const newerRelease = release === use ? formatComponent(use) : `etcd of Kubernetes ${release.version}`;
+    return {component, name, version, finding: undefined, isTooOld: false, isValueUnchecked: false, newerRelease};
+  }
+
   const oldest = tables.oldestVersions.find(({components}) => components.includes(component))?.version;
   const isTooOld = version !== undefined && oldest !== undefined && !isVersionAtLeast(version, oldest);
 
@@ -290,10 +305,13 @@ const summarizeComponent = (
 });
 
 function formatSummary(result: Omit<FlagValidationResult, "sentence">): string {
-  const {findings, wrong, checked, accounts, unlisted, unknown, isEmpty} = result;
+  const {findings, wrong, checked, accounts, unlisted, newerReleases, unknown, isEmpty} = result;
   const older = new Set(checked.flatMap(({notKnown}) => notKnown));
   const unvalidated = sum(checked, ({openValues}) => openValues.length);
   const caveats = [
+    newerReleases.length
+      ? `Skipped ${formatList(newerReleases)}, whose flags Headroom does not know. Upgrade Headroom.`
+      : "",
     older.size ? `No flag data is available for ${formatList([...older])}.` : "",
     unvalidated ? `Could not validate the value of ${formatCount(unvalidated, "flags")}.` : "",
     unlisted ? `Skipped ${formatCount(unlisted, "flags")} that Headroom does not list.` : "",

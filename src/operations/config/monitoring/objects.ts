@@ -5,9 +5,9 @@ import {usesThanos} from "../../../lib/model/fleet/size-fleet.js";
 import {type ConfigFile, joinYamlFiles} from "../config-file.js";
 import {
   type ConfigAndAlertGenerationInputs,
-  deploysExternalEtcd,
   findPlatformInstaller,
   findPlatformSetupInstructions,
+  hasExternalEtcd,
   hasPlatformPrometheus,
   isFleetTooSmallToNeedTuning
 } from "../context.js";
@@ -71,7 +71,7 @@ export function generateCommonManagementClusterManifests(context: ConfigAndAlert
     ...(installer && {labels: installer.labels})
   };
   const {text: dashboard, values} = generateGrafanaDashboard(context, isServed);
-  const params = {...context.versions, isExternal: deploysExternalEtcd(context)};
+  const params = {...context.versions, isExternal: hasExternalEtcd(context)};
 
   const monitoring = [
     ...forAnyPrometheus(alertContext, isServed),

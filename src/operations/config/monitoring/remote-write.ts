@@ -16,6 +16,7 @@ import {findLongestRttMs} from "../round-trips.js";
 import {renderManifestFile, renderManifestText, renderTextTemplate} from "../template-renderer.js";
 import type {MetricsSite} from "./ingestion.js";
 import {listMetricsSites} from "./ingestion.js";
+import {kubeletScrapes} from "./kubelet-scrapes.js";
 import {getLoadBalancerAnnotations} from "./load-balancer.js";
 import {listRelabelRules} from "./relabeling.js";
 import {countZones, routesWithinZone} from "./zones.js";
@@ -91,6 +92,7 @@ function generateProxyAndAgent(
   const isNkp = findPlatformInstaller(context) !== undefined;
   const values = renderManifestText("clusters/metrics-agent-values.yaml", context, {
     isNkp,
+    kubeletPaths: kubeletScrapes,
     interval: `${Math.round(scenario.scrapeSeconds)}s`,
     replicas: range(destinations).map((replica) => ({replica})),
     maxShards,

@@ -8,10 +8,10 @@ import {
 import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
 import {USD} from "../../../../src/lib/common/text/currency.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
-import {initialExampleScenario as xl} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {onprem} from "../../../support/priced.js";
+import {xlOnNkp as xl} from "../../../support/xl.js";
 
 function planArchitecture(input: ScenarioInput): ArchitectureDiagram {
   const planned = plan(input, onprem);

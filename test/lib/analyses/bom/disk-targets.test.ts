@@ -5,12 +5,12 @@ import {
   getEtcdDiskTargetExplanationPath,
   getPerDiskGiBExplanationPath
 } from "../../../../src/lib/analyses/bom/paths.js";
-import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {onprem} from "../../../support/priced.js";
+import {xlOnNkp} from "../../../support/xl.js";
 import {buildPricedPlan} from "./plans.js";
 
-const xl = buildPricedPlan(initialExampleScenario);
+const xl = buildPricedPlan(xlOnNkp);
 
 describe("etcd disk requirements from the NKP scaling guide", () => {
   // Source: the guide's "etcd Configuration" of each tier, and the 25 ms of its "Scale Testing Checklist".

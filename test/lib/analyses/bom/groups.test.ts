@@ -7,7 +7,7 @@ import {
   groupBom,
   sumBomLines
 } from "../../../../src/lib/analyses/bom/groups.js";
-import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
+import {xlOnNkp} from "../../../support/xl.js";
 import {bomScenarios, buildPricedPlan} from "./plans.js";
 
 describe.each(bomScenarios)("BOM grouping for %s", (_, input) => {
@@ -27,7 +27,7 @@ describe.each(bomScenarios)("BOM grouping for %s", (_, input) => {
 });
 
 describe("BOM grouping", () => {
-  const bom = buildBom(buildPricedPlan(initialExampleScenario));
+  const bom = buildBom(buildPricedPlan(xlOnNkp));
 
   test("lists the regions in the order entered, followed by the services that all regions share", () => {
     expect(groupBom(bom, "region").map(({name}) => name)).toEqual(["us-west", "us-east", "eu", "Global tier"]);

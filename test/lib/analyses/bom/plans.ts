@@ -2,10 +2,10 @@
 
 import type {Catalog} from "../../../../src/lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
-import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
 import {catalogs} from "../../../support/priced.js";
+import {xlOnNkp} from "../../../support/xl.js";
 
 export const catalogForScenario = (input: ScenarioInput): Catalog => catalogs[resolvePriceBookId(input)];
 export const buildPricedPlan = (input: ScenarioInput): Plan => plan(input, catalogForScenario(input));
@@ -14,9 +14,9 @@ const twoRegions = ["us-east-1", "eu-west-1"].map((name) => ({name, share: 0.5})
 
 /** Scenarios that cover each kind of BOM line, and display currencies with small and large rates. */
 export const bomScenarios: readonly [name: string, input: ScenarioInput][] = Object.entries<ScenarioInput>({
-  "XL on existing hosts": initialExampleScenario,
-  "XL sized by the guide": {...initialExampleScenario, basis: "guide"},
-  "new servers in JPY": {...initialExampleScenario, provider: "metal3", currency: {JPY: 151.37}},
+  "XL on existing hosts": xlOnNkp,
+  "XL sized by the guide": {...xlOnNkp, basis: "guide"},
+  "new servers in JPY": {...xlOnNkp, provider: "metal3", currency: {JPY: 151.37}},
   "committed AWS in EUR": {
     clusters: 900,
     provider: "aws",

@@ -35,9 +35,10 @@ describe("the Excel file's BOM sheet", () => {
     expect(withPrism.map((row) => row["Management cluster"])).toEqual(["mc1", "mc2", "mc3"]);
   });
 
-  test("lists etcd's IOPS and throughput targets only on the etcd row", () => {
+  test("lists etcd's IOPS and throughput targets on the etcd row, and on NKP's control plane, which runs etcd anyway", () => {
     const withTargets = rows.filter((row) => row["Management cluster"] === "mc1" && row["Min. etcd sequential IOPS"]);
     expect(withTargets).toMatchObject([
+      {Tier: "Control plane", "Min. etcd sequential IOPS": "500", "Min. etcd throughput (MB/s)": "100"},
       {Tier: "Dedicated etcd", "Min. etcd sequential IOPS": "500", "Min. etcd throughput (MB/s)": "100"}
     ]);
   });

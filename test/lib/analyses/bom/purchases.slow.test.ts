@@ -7,12 +7,12 @@ import {buildOrderBom} from "../../../../src/lib/analyses/growth/order-bom.js";
 import {getFirstOrder} from "../../../../src/lib/analyses/growth/orders/pending.js";
 import {getOrder} from "../../../../src/lib/analyses/growth/orders/schedule.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
-import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {formatPlanReport} from "../../../../src/lib/outputs/plan-text.js";
 import {buildQuoteRequestRows} from "../../../../src/lib/outputs/quote-request.js";
 import {operations} from "../../../support/library.js";
 import {readPurchaseCsv} from "../../../support/tables.js";
+import {xlOnNkp} from "../../../support/xl.js";
 import {buildPricedPlan, catalogForScenario} from "./plans.js";
 
 const TODAY = "2026-12-29";
@@ -48,7 +48,7 @@ const listToday = (input: ScenarioInput) => listPurchases(buildPricedPlan(input)
 describe.each<[string, ScenarioInput]>([
   ["NKP", nkp],
   ["NKP with license prices", {...nkp, ...prices}],
-  ["XL", {...initialExampleScenario, hosts: "new"}],
+  ["XL", {...xlOnNkp, hosts: "new"}],
   ["a fast scale-out", {...nkp, clusters: 700, machines: 14_000, to: 9_000, horizon: 17}],
   ["bare metal", {clusters: 300, provider: "metal3", hosts: "new", bareMetal: true}]
 ])("the purchases for %s", (_, input) => {

@@ -8,11 +8,11 @@ import {
 import {USD} from "../../../../src/lib/common/text/currency.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
-import {initialExampleScenario as xl} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import type {BomTierId} from "../../../../src/lib/inputs/tiers/registry.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {aws, onprem} from "../../../support/priced.js";
+import {xlOnNkp as xl} from "../../../support/xl.js";
 
 function getSwitch(tier: BomTierId, input: ScenarioInput): BomTierToggleState {
   const planned = plan(input, input.provider === "aws" ? aws : onprem);

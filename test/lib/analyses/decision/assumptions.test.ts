@@ -18,7 +18,7 @@ const onprem = await pricedCatalog("onprem");
 const toContext = (input: ScenarioInput) => ({scenario: completeScenario(input, onprem), catalog: onprem});
 const listOpen = (input: ScenarioInput) => listFacts(completeScenario(input, onprem), onprem).open.join(" ");
 
-/** Every fact applies to this fleet. */
+/** Every fact applies to this fleet but etcd's quota, which on NKP takes the place of its GitOps applications. */
 const hybrid: ScenarioInput = {
   provider: "vsphere",
   centraliseMetrics: true,
@@ -28,14 +28,15 @@ const hybrid: ScenarioInput = {
 
 describe("the open facts", () => {
   test.each<[ScenarioInput, string]>([
-    [{}, "license chargeback server growth pods"],
-    [hybrid, factIds.join(" ")],
-    [{hosts: "new", to: 200}, "license server pods"],
-    [{hosts: "new", bareMetal: true, growthPercent: 20}, "server pods"],
+    [{}, "license chargeback server growth pods quota"],
+    [hybrid, factIds.filter((id) => id !== "quota").join(" ")],
+    [{...hybrid, platform: "nkp"}, factIds.filter((id) => id !== "applications").join(" ")],
+    [{hosts: "new", to: 200}, "license server pods quota"],
+    [{hosts: "new", bareMetal: true, growthPercent: 20}, "server pods quota"],
     [{provider: "aws", applicationsPerCluster: 7}, "discount growth pods"],
-    [{prices: {"onprem/usd-per-gib-month": 4}}, "growth pods"],
-    [{vmSizes: ["4x16@120"], overrides: {"constant/pods-per-node": 30}}, "growth"],
-    [{hosts: "new", server: ["32x512:7.68TB@16000"], prices: {"onprem/licence-usd-per-core": 0}}, "growth pods"],
+    [{prices: {"onprem/usd-per-gib-month": 4}}, "growth pods quota"],
+    [{vmSizes: ["4x16@120"], overrides: {"constant/pods-per-node": 30}}, "growth quota"],
+    [{hosts: "new", server: ["32x512:7.68TB@16000"], prices: {"onprem/licence-usd-per-core": 0}}, "growth pods quota"],
     [
       {provider: "aws", centraliseMetrics: true, seriesPerCluster: 9_000, confirmed: ["discount", "pods"]},
       "applications growth"
@@ -50,19 +51,21 @@ describe("the open facts", () => {
 });
 
 describe.each(factIds)("the %s fact", (id) => {
-  const confirmed = {...hybrid, ...confirmFact(id, toContext(hybrid))};
+  const fleet: ScenarioInput = id === "quota" ? {...hybrid, platform: "nkp"} : hybrid;
+  const applying = factIds.filter((other) => other !== (id === "quota" ? "applications" : "quota"));
+  const confirmed = {...fleet, ...confirmFact(id, toContext(fleet))};
 
   test("stays confirmed in a link and a file, until it is reopened", () => {
-    const others = factIds.filter((other) => other !== id).join(" ");
+    const others = applying.filter((other) => other !== id).join(" ");
     expect(listOpen(parseScenarioQuery(formatScenarioQuery(confirmed, catalog), catalog).input)).toBe(others);
     expect(listOpen(parseScenarioFile(formatScenarioFile(confirmed), catalog).input)).toBe(others);
-    expect(listOpen({...confirmed, ...reopenFact(id, toContext(confirmed))})).toBe(factIds.join(" "));
+    expect(listOpen({...confirmed, ...reopenFact(id, toContext(confirmed))})).toBe(applying.join(" "));
   });
 
   test("is answered by typing the assumed value", () => {
-    const [input] = getQuestion(id, toContext(hybrid)).inputs;
-    const changes = answerFact(id, input?.write(input.assumed ?? 7_000, hybrid) ?? {}, toContext(hybrid));
-    const linked = parseScenarioQuery(formatScenarioQuery({...hybrid, ...changes}, catalog), catalog).input;
+    const [input] = getQuestion(id, toContext(fleet)).inputs;
+    const changes = answerFact(id, input?.write(input.assumed ?? 7_000, fleet) ?? {}, toContext(fleet));
+    const linked = parseScenarioQuery(formatScenarioQuery({...fleet, ...changes}, catalog), catalog).input;
     expect(listOpen(linked)).not.toContain(id);
   });
 });

@@ -8,11 +8,11 @@ import {type DesignSearchResult, searchDesigns} from "../../../../src/lib/analys
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
-import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {listSlowLinks} from "../../../../src/lib/model/placement/latency.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {getCatalog, realisticFleet, toScenario} from "../../../sizing-properties/fleets.js";
 import {onprem} from "../../../support/priced.js";
+import {xlOnNkp} from "../../../support/xl.js";
 
 const TODAY = "2026-12-28";
 
@@ -104,7 +104,7 @@ describe("the offer of a cheaper design", () => {
   const offer = (input: ScenarioInput) => buildDesignReport(input, getCatalog(input), TODAY).cheaperDesign;
 
   test("has the price of applying it, and then disappears", () => {
-    const input = {...initialExampleScenario, machines: 58_500, survive: "region"} as const;
+    const input = {...xlOnNkp, machines: 58_500, survive: "region"} as const;
     const found = offer(input);
     const applied = {...input, ...found?.changes};
 

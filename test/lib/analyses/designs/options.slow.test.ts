@@ -20,7 +20,6 @@ import {formatUsd} from "../../../../src/lib/common/text/format.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {parseScenarioQuery} from "../../../../src/lib/inputs/scenario/link.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
-import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {getCatalog} from "../../../sizing-properties/fleets.js";
@@ -29,6 +28,7 @@ import {manufacturer} from "../../../support/geography.js";
 import {catalog} from "../../../support/library.js";
 import {inCities} from "../../../support/places.js";
 import {buildLayoutSheet, readSlide, sumCsvRows} from "../../../support/sheet.js";
+import {xlOnNkp} from "../../../support/xl.js";
 
 const today = "2026-12-29";
 const compare = (input: ScenarioInput, depth: Depth | "all" = "short") => {
@@ -41,7 +41,7 @@ const listTcos = ({rows}: OptionList) => rows.map(({name, offer}) => [name, offe
 const getTco = (input: ScenarioInput) => forecastGrowth(input, getCatalog(input), today).money?.tco;
 
 /** Each region of this fleet outgrows one management cluster within the horizon. */
-const outgrown: ScenarioInput = {...initialExampleScenario, machines: 58_500};
+const outgrown: ScenarioInput = {...xlOnNkp, machines: 58_500};
 
 describe("the Mutual plan", () => {
   const list = compare(mutual);
@@ -245,7 +245,7 @@ describe("the layout table", () => {
   });
 
   test("has no Hierarchical row for XL, whose fleet controller makes it the same as Regional", () => {
-    expect(listNames(compare({...initialExampleScenario, horizon: 2}, "all"))).not.toContain("Hierarchical");
+    expect(listNames(compare({...xlOnNkp, horizon: 2}, "all"))).not.toContain("Hierarchical");
   });
 
   test("has the Sharded layout under All layouts once the controllers need a second shard", () => {
@@ -255,7 +255,7 @@ describe("the layout table", () => {
   });
 
   test("shows that XL with failover survives the region of its global tier", () => {
-    expect(findFailover(compare({...initialExampleScenario, horizon: 2}).rows)?.regionFailure.isCovered).toBe(true);
+    expect(findFailover(compare({...xlOnNkp, horizon: 2}).rows)?.regionFailure.isCovered).toBe(true);
   });
 
   test("counts moving the running clusters as a trade-off", () => {

@@ -10,7 +10,6 @@ import {getElasticRunway} from "../../../../src/lib/analyses/growth/runway.js";
 import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
 import {USD} from "../../../../src/lib/common/text/currency.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
-import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";
 import {evaluateFleet} from "../../../../src/lib/model/fleet/resolve-design.js";
 import {scaleScenarioToClusterCount} from "../../../../src/lib/model/placement/fleet-scaling.js";
@@ -18,6 +17,7 @@ import {divideRetained, fillEmptiest} from "../../../../src/lib/model/placement/
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
 import {formatScheduleCsv} from "../../../../src/lib/outputs/schedule.js";
 import {pricedCatalogs} from "../../../support/library.js";
+import {xlOnNkp} from "../../../support/xl.js";
 
 const TODAY = "2026-12-29";
 const catalogs = await pricedCatalogs();
@@ -79,11 +79,11 @@ describe("management clusters", () => {
 
   test("of the example last for the whole horizon", () => {
     // Its 45,000 machines grow by 1.2³ to 77,760, and three management clusters hold 78,000.
-    expect(forecast(initialExampleScenario).periods.map(({plan}) => plan.management.clusters)).toEqual([3, 3, 3]);
+    expect(forecast(xlOnNkp).periods.map(({plan}) => plan.management.clusters)).toEqual([3, 3, 3]);
   });
 
   test("keep their workload clusters when others are added", () => {
-    const {current, periods} = forecast({...initialExampleScenario, machines: 58_500});
+    const {current, periods} = forecast({...xlOnNkp, machines: 58_500});
     expect(current.management.clusters).toBe(3);
     // Each region grows from 600 to 720, 864 and 1,037 clusters.
     expect(periods.map(({plan}) => listLoads(plan).slice(0, 2))).toEqual([

@@ -4,15 +4,15 @@ import {
   formatResourceHeadroomRow
 } from "../../../../src/lib/analyses/growth/capacity-table.js";
 import {listPoolRows} from "../../../../src/lib/analyses/hardware/pool-rows.js";
-import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {pricedCatalog} from "../../../support/library.js";
+import {xlOnNkp} from "../../../support/xl.js";
 
 const catalog = await pricedCatalog("onprem");
 
 describe("the utilization in the headroom table", () => {
   test("is that of the limits table, with or without headroom", () => {
-    const {scenario, limits} = plan(initialExampleScenario, catalog);
+    const {scenario, limits} = plan(xlOnNkp, catalog);
     const {rows} = computeCurrentRemainingCapacity(scenario, catalog);
     const shared = rows.flatMap((row) => limits.filter(({id}) => id === row.id).map((limit) => ({row, limit})));
 

@@ -5,11 +5,11 @@ import {listPrerequisites} from "../../../../src/lib/analyses/bom/prerequisites.
 import {listPurchases} from "../../../../src/lib/analyses/bom/purchases.js";
 import {findPoolCapacity, listPoolRows} from "../../../../src/lib/analyses/hardware/pool-rows.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
-import {initialExampleScenario as xl} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {getCapacity} from "../../../../src/lib/model/plan/capacity.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {aws, onprem} from "../../../support/priced.js";
+import {xlOnNkp as xl} from "../../../support/xl.js";
 
 test("servers state their spare, and their raw and usable disk", () => {
   const planned = plan({clusters: 300, hosts: "new", server: ["64x512:15.36TB"], serverCount: ["5"]}, onprem);

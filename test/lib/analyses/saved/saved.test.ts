@@ -42,7 +42,7 @@ function release(machines: number): Catalog {
   return {
     ...onprem,
     rules: change(onprem.rules, "ladder-memory-ratio", {value: 10}),
-    largestRuns: change(onprem.largestRuns, "machine", {objects: machines}),
+    largestRuns: change(onprem.largestRuns, "machine-v1.15", {objects: machines}),
     prices: {...book, host: change(book.host, "onprem/parts/usd-per-tb", {likely: 2_500, high: 3_000})}
   };
 }

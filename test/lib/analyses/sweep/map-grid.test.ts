@@ -7,9 +7,9 @@ import {
 import {computeFullMapAxes, computeMapAxes} from "../../../../src/lib/analyses/sweep/map-axes.js";
 import {findMapCell, getFleetSizeAtGridPoint} from "../../../../src/lib/analyses/sweep/map-grid.js";
 import {withoutFleetSize} from "../../../../src/lib/inputs/scenario/machine-ratio.js";
-import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {planBom} from "../../../../src/lib/model/plan/bom-plan.js";
 import {pricedCatalog} from "../../../support/library.js";
+import {xlOnNkp} from "../../../support/xl.js";
 
 const catalog = await pricedCatalog("onprem");
 const xl = {clusters: 1_800, machines: 45_000};
@@ -89,7 +89,7 @@ describe("scale map cell lookup", () => {
 describe("the plan summary for a map cell", () => {
   test("adds a management cluster per region once each passes 26,000 Machines", () => {
     const fleets = [78_000, 78_003].map((machines) => ({clusters: 1_200, machines}));
-    const summaries = planFleetSizesForScaleMap(withoutFleetSize(initialExampleScenario), fleets, catalog, false);
+    const summaries = planFleetSizesForScaleMap(withoutFleetSize(xlOnNkp), fleets, catalog, false);
     expect(summaries).toMatchObject([
       {
         managementClusters: 3,
@@ -102,8 +102,8 @@ describe("the plan summary for a map cell", () => {
   });
 
   test("reports the purchased hardware and its cost in the display currency", () => {
-    const {provisioned, cost} = planBom({...initialExampleScenario, sizedFor: "today"}, catalog).ordered;
-    const [summary] = planFleetSizesForScaleMap({...initialExampleScenario, currency: {EUR: 0.5}}, [xl], catalog, true);
+    const {provisioned, cost} = planBom({...xlOnNkp, sizedFor: "today"}, catalog).ordered;
+    const [summary] = planFleetSizesForScaleMap({...xlOnNkp, currency: {EUR: 0.5}}, [xl], catalog, true);
     expect(summary?.bom).toMatchObject({
       vcpu: provisioned?.totals.vcpu.plan,
       monthly: expect.closeTo((cost?.eachMonth.plan ?? 0) / 2, 0),

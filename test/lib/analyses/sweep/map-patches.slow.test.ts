@@ -17,9 +17,9 @@ import {
 } from "../../../../src/lib/analyses/sweep/map-patches.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {withoutFleetSize} from "../../../../src/lib/inputs/scenario/machine-ratio.js";
-import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {pricedCatalog} from "../../../support/library.js";
+import {xlOnNkp} from "../../../support/xl.js";
 
 const catalog = await pricedCatalog("onprem");
 const xl = {clusters: 1_800, machines: 45_000};
@@ -101,7 +101,7 @@ describe("the bands of the scale map", () => {
     ["the example", {}],
     ["a cap of 730 clusters", {scaleOutAt: 730}]
   ])("agree with plan() on both sides of every boundary, for %s", (_, changes) => {
-    const settings = withoutFleetSize({...initialExampleScenario, ...changes});
+    const settings = withoutFleetSize({...xlOnNkp, ...changes});
     const count = (fleet: ScaleMapFleetSize) =>
       plan({...settings, ...fleet, lookahead: "none"}, catalog).management.clusters;
     const {drawnAt} = trace(

@@ -113,11 +113,13 @@ describe("scenario share links", () => {
     expect(stored("?clusters=60&provider=azure&v=4"), "no servers to buy").toEqual({
       clusters: 60,
       provider: "azure",
+      capiVersion: "v1.13",
       lookahead: "none",
       sizedFor: "today"
     });
     expect(stored("?provider=metal3&v=6")).toEqual({
       provider: "metal3",
+      capiVersion: "v1.13",
       lookahead: "none",
       minManagementClusters: 1,
       vmSizes: ["any"],

@@ -26,7 +26,7 @@ describe("the Cluster API version", () => {
     [{provider: "vsphere", platform: "nkp"}, "v1.12", "v1.13"],
     [{providerVersion: "v1.10"}, "v1.12", "v1.13"],
     [{providerVersion: "v1.8"}, "v1.10", "v1.10"],
-    [{platform: "argo-cd"}, "v1.13", "v1.13"],
+    [{platform: "argo-cd"}, "v1.15", "v1.13"],
     [{capiVersion: "v1.14"}, "v1.14", "v1.14"]
   ])("of %j is %s in a new plan, and %s in a saved one", (input, current, saved) => {
     expect([input, viaLink(input)].map(getVersion)).toEqual([current, current]);

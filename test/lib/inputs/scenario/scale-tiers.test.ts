@@ -2,15 +2,20 @@ import {describe, expect, test} from "vitest";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {
   applyScenarioPreset,
+  exampleFleets,
   initialExampleScenario,
   omitSettingsInheritedFromExample,
+  type ScaleTierPreset,
   scaleTierPresets
 } from "../../../../src/lib/inputs/scenario/scale-tiers.js";
+import {includesBomTier} from "../../../../src/lib/inputs/tiers/registry.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {describeInfeasibilityOrExceededLimit} from "../../../../src/lib/notices/summary.js";
+import {listWarnings} from "../../../../src/lib/notices/plan-notices.js";
+import {describeDesignProblem} from "../../../../src/lib/notices/problems.js";
 import {catalog} from "../../../support/library.js";
 
-const getPreset = (id: string): ScenarioInput => scaleTierPresets.find((preset) => preset.id === id)?.input ?? {};
+const findPreset = (id: string) => scaleTierPresets.find((preset) => preset.id === id) as ScaleTierPreset;
+const getPreset = (id: string): ScenarioInput => findPreset(id).input;
 const regionsNamed = (...names: string[]) => names.map((name) => ({name, share: 1 / names.length}));
 
 describe("scale tier presets", () => {
@@ -28,21 +33,30 @@ describe("scale tier presets", () => {
     }
   });
 
-  test.each(scaleTierPresets)("$id is within all capacity limits", ({input}) => {
-    expect(describeInfeasibilityOrExceededLimit(plan(input, catalog), catalog)).toBe("");
+  test.each([...scaleTierPresets, ...exampleFleets])("$id is within all capacity limits", ({input}) => {
+    expect(describeDesignProblem(plan(input, catalog))).toBe("");
   });
 
-  test("the site's default scenario is the XL preset", () => {
-    expect(initialExampleScenario).toBe(getPreset("xl"));
+  test("the site's example is XL with Argo CD, and can build all six tiers", () => {
+    expect(initialExampleScenario).toEqual({...getPreset("xl"), platform: "argo-cd", etcdNodes: "own"});
+    const planned = plan(initialExampleScenario, catalog);
+    for (const tier of ["control-plane", "etcd", "observability", "fleet", "thanos", "object-storage"] as const)
+      expect(includesBomTier(planned.bill, tier), tier).toBe(true);
+    expect(listWarnings(planned).map(({code}) => code)).not.toContain("pool-unsupported");
+  });
+
+  test.each(scaleTierPresets)("$id has no dedicated etcd on NKP", (preset) => {
+    expect(includesBomTier(plan(applyScenarioPreset({}, preset), catalog).bill, "etcd")).toBe(false);
   });
 });
 
 describe("applying a scale tier preset", () => {
   test("keeps the provider and the currency", () => {
     const userSettings = {provider: "aws", currency: {EUR: 0.92}} as const;
-    expect(applyScenarioPreset({...userSettings, clusters: 90}, getPreset("large"))).toEqual({
+    expect(applyScenarioPreset({...userSettings, clusters: 90}, findPreset("large"))).toEqual({
       ...userSettings,
-      ...getPreset("large")
+      ...getPreset("large"),
+      etcdNodes: "own"
     });
   });
 
@@ -52,30 +66,31 @@ describe("applying a scale tier preset", () => {
     ["self-managed control planes", {provider: "aws"}, 3, undefined]
   ] as const)("keeps %s when it replaces a fleet table", (_name, settings, controlPlaneMachines, expected) => {
     const classes = [{name: "Stores", clusters: 9, controlPlaneMachines, workers: 2, machineDeployments: 1}];
-    const applied = applyScenarioPreset({...settings, classes}, getPreset("large"));
-    expect(applied).toEqual({...settings, ...getPreset("large"), controlPlaneMachines: expected});
+    const applied = applyScenarioPreset({...settings, classes}, findPreset("large"));
+    const {etcdNodes: _, ...others} = applied;
+    expect(others).toEqual({...settings, ...getPreset("large"), controlPlaneMachines: expected});
   });
 
   test("replaces all settings of the previous preset", () => {
-    expect(applyScenarioPreset(getPreset("xl"), getPreset("small"))).toEqual(getPreset("small"));
+    expect(applyScenarioPreset(getPreset("xl"), findPreset("small"))).toEqual(getPreset("small"));
   });
 
   test("clears the user's layout, management cluster count and growth target", () => {
-    const applied = applyScenarioPreset({managementClusters: 2, layout: "regional", to: 200}, getPreset("xl"));
+    const applied = applyScenarioPreset({managementClusters: 2, layout: "regional", to: 200}, findPreset("xl"));
     expect(applied).toEqual(getPreset("xl"));
   });
 
   test("keeps the user's regions if the preset has several regions", () => {
     const regions = regionsNamed("dc1", "dc2");
-    expect(applyScenarioPreset({regions}, getPreset("xl")).regions).toEqual(regions);
+    expect(applyScenarioPreset({regions}, findPreset("xl")).regions).toEqual(regions);
   });
 
   test("replaces the user's only region if the preset has several regions", () => {
-    expect(applyScenarioPreset({regions: regionsNamed("dc1")}, getPreset("xl")).regions).toHaveLength(3);
+    expect(applyScenarioPreset({regions: regionsNamed("dc1")}, findPreset("xl")).regions).toHaveLength(3);
   });
 
   test("keeps only the user's first region if the preset has one region", () => {
-    expect(applyScenarioPreset({regions: regionsNamed("dc1", "dc2")}, getPreset("small")).regions).toEqual(
+    expect(applyScenarioPreset({regions: regionsNamed("dc1", "dc2")}, findPreset("small")).regions).toEqual(
       regionsNamed("dc1")
     );
   });

@@ -10,9 +10,9 @@ import {
   matchesSettingSearch
 } from "../../../../src/lib/inputs/scenario/forms/settings-layout.js";
 import {findInfrastructureOptionByName} from "../../../../src/lib/inputs/scenario/runs-on.js";
-import {initialExampleScenario as example} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {completeScenario} from "../../../../src/lib/inputs/scenario/scenario.js";
 import {catalog} from "../../../support/library.js";
+import {xlOnNkp as example} from "../../../support/xl.js";
 
 /** Lists the settings outside Advanced. The NKP edition is part of the Platform dropdown. */
 function listShown(input: ScenarioInput): FieldKey[] {

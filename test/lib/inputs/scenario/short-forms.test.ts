@@ -56,6 +56,7 @@ describe("a handwritten scenario", () => {
     expect([input, problems]).toEqual([
       {
         ...eks,
+        capiVersion: "v1.13",
         centraliseMetrics: true,
         sizedFor: "today",
         overrides: {"rule/trim-metrics": 0, "rule/alert-metrics": 0}

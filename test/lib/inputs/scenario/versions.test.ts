@@ -23,13 +23,14 @@ describe("Cluster API and provider versions", () => {
     const defaults = (["nutanix", "aws", "azure", "in-memory"] as const).map((provider) =>
       versions({provider, platform: "argo-cd"})
     );
-    expect(defaults).toEqual(["v1.13", "v1.13", "v1.13", "v1.14"]);
+    expect(defaults).toEqual(["v1.15", "v1.15", "v1.15", "v1.15"]);
     expect(versions({provider: "azure", providerVersion: "v1.21"})).toBe("v1.10");
     expect(versions({provider: "azure", capiVersion: "v1.14"})).toBe("v1.14");
     expect(parseScenarioQuery("?provider=aws&capiVersion=v1.14", catalog).input.capiVersion).toBe("v1.14");
     expect(formatScenarioQuery({provider: "aws"}, catalog)).toBe(
-      formatScenarioQuery({provider: "aws", capiVersion: "v1.13"}, catalog)
+      formatScenarioQuery({provider: "aws", capiVersion: "v1.15"}, catalog)
     );
+    expect(versions(parseScenarioQuery("?provider=aws&v=20", catalog).input)).toBe("v1.13");
     for (const link of ["?provider=aws&v=5", "?provider=gcp&providerVersion=v1.12&v=5"])
       expect(versions(parseScenarioQuery(link, catalog).input), link).toBe("v1.14"); // Version 5 links keep their default.
   });

@@ -6,11 +6,8 @@ import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {loadPriceBook} from "../../../../src/lib/inputs/catalog/price-tables.js";
 import type {Scenario, ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
-import {
-  listIgnoredInputWarnings,
-  listInfeasibilityReasons,
-  listNotices
-} from "../../../../src/lib/notices/plan-notices.js";
+import {listIgnoredInputWarnings, listNotices} from "../../../../src/lib/notices/plan-notices.js";
+import {listBlockers} from "../../../../src/lib/notices/problems.js";
 import {catalog} from "../../../support/library.js";
 
 const onprem = {...catalog, prices: await loadPriceBook("onprem", readDataFile)};
@@ -97,7 +94,11 @@ describe("chosen servers", () => {
       const planned = planServers({...choice, pools: ["control-plane=3:8x200"]});
       expect(planned.cost).toMatchObject({unpriced: [], hosts: [{cores: 16, memoryGiB: 128}]});
       expect(planned.evaluation.verdict).toBe("infeasible");
-      expect(listInfeasibilityReasons(planned).join()).toMatch(/200 GiB.* 120 /);
+      expect(
+        listBlockers(planned)
+          .map(({reason}) => reason)
+          .join()
+      ).toMatch(/200 GiB.* 120 /);
     }
   );
 

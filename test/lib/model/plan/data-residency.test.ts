@@ -4,8 +4,9 @@ import {explainWhyLayoutIsRuledOut, planAllLayouts} from "../../../../src/lib/an
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {formatPlanHeadline, isInfeasible} from "../../../../src/lib/notices/headline.js";
+import {formatPlanHeadline} from "../../../../src/lib/notices/headline.js";
 import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
+import {isInfeasible} from "../../../../src/lib/notices/problems.js";
 import {formatPlanComparisonSummary} from "../../../../src/lib/outputs/compare.js";
 import {describeAlternative} from "../../../../src/lib/outputs/memo.js";
 import {judgeSelection} from "../../../../src/lib/outputs/sheet/verdict.js";

@@ -5,7 +5,8 @@ import {type LowPlanHigh, lowPlanHighKeys} from "../../../../src/lib/common/engi
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import type {PlanBomLine} from "../../../../src/lib/model/base/bill.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
-import {listInfeasibilityReasons, listNotices} from "../../../../src/lib/notices/plan-notices.js";
+import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
+import {listBlockers} from "../../../../src/lib/notices/problems.js";
 import {logUniform} from "../../../support/distributions.js";
 import {catalog} from "../../../support/library.js";
 import {scenario} from "../../../support/scenarios.js";
@@ -19,7 +20,9 @@ describe("plan() for any scenario", () => {
       fc.property(scenario, (input) => {
         const planned = buildPlan(input);
         const {management, bill, totals, scenario: used} = planned;
-        expect(listInfeasibilityReasons(planned)).toEqual(listNotices(planned).flatMap(({obstacle}) => obstacle ?? []));
+        expect(listBlockers(planned).map(({reason}) => reason)).toEqual(
+          listNotices(planned).flatMap(({obstacle}) => obstacle ?? [])
+        );
         expect(
           ranges(planned).filter(({low, plan, high}) => !(0 <= low && low <= plan && plan <= high && high < Infinity))
         ).toEqual([]);

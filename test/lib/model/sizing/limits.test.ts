@@ -20,7 +20,13 @@ const benchmarkedMachines = 26_000;
 
 describe("the capacity limit check", () => {
   test("matches hand-calculated Machine and etcd utilization for 500 clusters", () => {
-    const planned = buildPlan({clusters: 500, machines: 10_000, headroomPercent: 0, platform: "cluster-api"});
+    const planned = buildPlan({
+      clusters: 500,
+      machines: 10_000,
+      headroomPercent: 0,
+      platform: "cluster-api",
+      capiVersion: "v1.14"
+    });
     expect(limit(planned, "objects-per-type")).toMatchObject({
       utilisation: 10_000 / benchmarkedMachines,
       usable: benchmarkedMachines,

@@ -4,11 +4,11 @@ import {analyzeZoneClusterAndRegionOutages} from "../../../../src/lib/analyses/f
 import {findWorstFailure} from "../../../../src/lib/analyses/failure/messages.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
-import {initialExampleScenario as xl} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {pricedCatalog} from "../../../support/library.js";
 import {readPurchaseCsv} from "../../../support/tables.js";
+import {xlOnNkp as xl} from "../../../support/xl.js";
 
 const onprem = await pricedCatalog("onprem");
 const planXl = (input: ScenarioInput = {}) => plan({...xl, ...input}, onprem);

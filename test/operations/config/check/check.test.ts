@@ -117,7 +117,7 @@ describe("flag check of manifest files", () => {
   test("validates kubeadm and RKE2 static pods against their image versions", () => {
     for (const [name, flags, versions] of [
       ["kubeadm-static-pods.yaml", 75, ["v1.36.2"]],
-      ["rke2-static-pods.yaml", 86, ["v1.33.5", "v1.36"]]
+      ["rke2-static-pods.yaml", 86, ["v1.33.5", "v1.37"]]
     ] as const) {
       const {findings, checked} = check(fixture(name));
       expect([name, findings.filter(({problem}) => problem !== "not-listed")]).toEqual([name, []]);

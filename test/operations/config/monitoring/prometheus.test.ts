@@ -21,7 +21,7 @@ function generateFiles(scenario: Parameters<typeof fleetContextFor>[0]) {
 
 describe("Prometheus scrape configuration", () => {
   test("scrapes every external etcd member on its metrics port", () => {
-    const {files, kinds} = generateFiles({clusters: 900, basis: "guide"});
+    const {files, kinds} = generateFiles({clusters: 900, basis: "guide", platform: "cluster-api"});
     expect(kinds).not.toContain("PodMonitor/etcd"); // External etcd has no pods.
     expect(kinds).toContain("PodMonitor/kube-scheduler");
     expect(files.get("etcd/start-member.sh")).toContain('--listen-metrics-urls="http://$address:2381"');

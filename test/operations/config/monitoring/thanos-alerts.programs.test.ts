@@ -42,6 +42,29 @@ describe("Thanos alerts", () => {
       expect(status, stderr).toBe(0);
     })
   );
+
+  // The samples are hourly, for three days.
+  test.each([
+    ["a queue that grows", "0+1x72", 1],
+    ["a queue that empties every day", "0 9x22 0 30x22 0 60x23", 0],
+    ["a queue that one large compaction holds for 30 hours", "0x30 1+1x29 0x11", 0],
+    ["a backlog that shrinks", "200-2x72", 0]
+  ])("ThanosCompactorBacklog judges %s", (_, values, firing) =>
+    runInWorkspace(1, async ({folder}) => {
+      const [, rules] = generateThanosMonitorAndAlerts(fleetContextFor(fleet));
+      const expr = 'count(last_over_time(ALERTS{alertname="ThanosCompactorBacklog", alertstate="firing"}[3d]))';
+      const testCase = {
+        interval: "1h",
+        input_series: [{series: 'thanos_compact_todo_compactions{pod="thanos-compact-0"}', values}],
+        promql_expr_test: [{expr, eval_time: "3d", exp_samples: firing ? [{labels: "{}", value: 1}] : []}]
+      };
+      const tests = {rule_files: ["rules.yaml"], evaluation_interval: "30m", tests: [testCase]};
+      writeFileSync(join(folder, "rules.yaml"), JSON.stringify(parse(rules?.text ?? "").spec));
+      writeFileSync(join(folder, "test.yaml"), JSON.stringify(tests));
+      const {status, stderr} = spawnSync("promtool", ["test", "rules", "test.yaml"], {cwd: folder, encoding: "utf8"});
+      expect(status, stderr).toBe(0);
+    })
+  );
 });
 
 describe("the bucket access script", () => {

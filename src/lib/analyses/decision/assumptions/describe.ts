@@ -17,3 +17,6 @@ export function describeAssumption({label, assumed, low, high}: Assumption, curr
   const ends = [low, high].flatMap((end) => (end ? `${formatEndTco(end, currency)} ${describeEnd(end)}` : []));
   return `${label}: ${assumed}. TCO ${ends.join(", ")}.`;
 }
+
+/** The words before the command that reads etcd's quota. */
+export const COMMAND_HINT = "On a running cluster, this command prints it in bytes, or nothing for the default";

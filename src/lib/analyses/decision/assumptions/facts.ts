@@ -4,7 +4,12 @@ import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {type FactId, factIds} from "../../../inputs/scenario/confirmed.js";
 import {type Scenario, scenarioFields} from "../../../inputs/scenario/fields.js";
 import {growsOnlyByProfile} from "../../../inputs/scenario/forms/growth-model.js";
-import {usesGitOps} from "../../../inputs/scenario/platform.js";
+import {
+  DEFAULT_QUOTA_RULE,
+  ETCD_QUOTA_OVERRIDE_ID,
+  findInstalledQuotaRule,
+  usesGitOps
+} from "../../../inputs/scenario/platform.js";
 import {findPodsPerMachine} from "../../../inputs/scenario/pods-per-machine.js";
 import {
   getHostingPriceBookId,
@@ -70,8 +75,15 @@ const rules: Readonly<Record<FactId, {readonly applies: Predicate; readonly isEn
       !specifiesGrowth({...scenario, growthPercent: "auto", profileGrowth: [], growthEvents: []}),
     isEntered: ({growthPercent}) => growthPercent !== "auto"
   },
-  pods: {applies: () => true, isEntered: (scenario) => findPodsPerMachine(scenario) !== undefined}
+  pods: {applies: () => true, isEntered: (scenario) => findPodsPerMachine(scenario) !== undefined},
+  quota: {
+    applies: (scenario) => findInstalledQuotaRule(scenario) === DEFAULT_QUOTA_RULE,
+    isEntered: ({overrides, ownNodes}) => Boolean(overrides[ETCD_QUOTA_OVERRIDE_ID] ?? ownNodes.etcdQuotaGiB)
+  }
 };
+
+/** Returns whether a fact is asked for only if it moves the TCO. Most fleets are far from etcd's quota. */
+export const isRarelyDecisive = (id: FactId): boolean => id === "quota";
 
 /** Lists the facts that apply to a plan. A fact is answered once it has a value of the user's, or is confirmed. */
 export function listFacts(scenario: Scenario, catalog: Catalog): Record<"open" | "answered", FactId[]> {

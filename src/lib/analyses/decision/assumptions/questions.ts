@@ -4,13 +4,14 @@
 import {evaluateAsNumbers} from "../../../common/engine/value.js";
 import {formatUsdInCurrency, getDisplayCurrency} from "../../../common/text/currency.js";
 import {formatList, formatNumber, formatUpToTenDecimals} from "../../../common/text/format.js";
-import {getRowById} from "../../../inputs/catalog/lookup.js";
+import {getModelParameterRow, getRowById} from "../../../inputs/catalog/lookup.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import type {FactId} from "../../../inputs/scenario/confirmed.js";
 import {type Scenario, type ScenarioInput, scenarioFields} from "../../../inputs/scenario/fields.js";
 import {DEFAULT_GROWTH_PERCENT} from "../../../inputs/scenario/growth-fields.js";
 import {formatStoredAmount, getInputUnit} from "../../../inputs/scenario/input-units.js";
 import {getOptionLabel} from "../../../inputs/scenario/link.js";
+import {DEFAULT_QUOTA_RULE, ETCD_QUOTA_OVERRIDE_ID} from "../../../inputs/scenario/platform.js";
 import {findPodsPerMachine} from "../../../inputs/scenario/pods-per-machine.js";
 import {formatServerSpec, getServerSpec, MAX_SERVER_USD} from "../../../inputs/scenario/server-spec.js";
 import {chargebackRateIds, readOnPremPrice, usesExistingHosts} from "../../../model/cost/chargeback-rates.js";
@@ -64,6 +65,8 @@ export interface Question {
   readonly examples: readonly Example[];
   /** The flag that answers it, with a placeholder for the value. */
   readonly flag: string;
+  /** A command that prints the answer. */
+  readonly command?: string;
 }
 
 export const getQuestion = (id: FactId, context: QuestionContext): Question => builders[id](context);
@@ -242,11 +245,38 @@ function askForMetrics(context: QuestionContext): Question {
   };
 }
 
+const ETCD_QUOTA_COMMAND = "kubectl -n kube-system get pods -l component=etcd -o yaml | grep quota-backend-bytes";
+
+function askForQuota(context: QuestionContext): Question {
+  const {scenario, catalog} = context;
+  const input: FactInput = {
+    label: "etcd quota",
+    unit: "GiB",
+    min: 1,
+    max: 100,
+    integer: false,
+    entered: scenario.overrides[ETCD_QUOTA_OVERRIDE_ID] ?? scenario.ownNodes.etcdQuotaGiB,
+    assumed: getModelParameterRow(catalog, DEFAULT_QUOTA_RULE).value,
+    write(quota, {overrides = {}}) {
+      const {[ETCD_QUOTA_OVERRIDE_ID]: _, ...others} = overrides;
+      return {overrides: quota === undefined ? others : {...others, [ETCD_QUOTA_OVERRIDE_ID]: quota}};
+    }
+  };
+  const question = askForSetting("quota", input, `--set ${ETCD_QUOTA_OVERRIDE_ID}=GIB`, context);
+  return {
+    ...question,
+    assumed: `${input.assumed} GiB`,
+    examples: question.examples.map((example) => ({...example, at: `${example.at} GiB`})),
+    command: ETCD_QUOTA_COMMAND
+  };
+}
+
 const builders: Readonly<Record<FactId, (context: QuestionContext) => Question>> = {
   license: askForLicense,
   chargeback: askForChargeback,
   metrics: askForMetrics,
   server: askForServerPrice,
+  quota: askForQuota,
   discount: (context) =>
     askForSetting("discount", createSettingInput("discountPercent", "%", 0, context), "--discount-percent N", context),
   applications(context) {

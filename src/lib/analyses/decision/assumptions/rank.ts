@@ -1,6 +1,6 @@
 // Ranks the open facts by how far they move the TCO. Each end of a range is the forecast of an example answer.
 
-import {greatest, least, sort} from "d3-array";
+import {greatest, least, sort, sum} from "d3-array";
 import type {FactId} from "../../../inputs/scenario/confirmed.js";
 import {completeScenario} from "../../../inputs/scenario/scenario.js";
 import {withDate} from "../../../model/fleet/calendar.js";
@@ -10,7 +10,7 @@ import {buildBom} from "../../bom/bom.js";
 import {formatMachineCount} from "../../bom/groups.js";
 import type {Steps} from "../../designs/steps.js";
 import {buildForecast, type GrowthForecast} from "../../growth/forecast.js";
-import {listFacts, TOP_FACTS} from "./facts.js";
+import {isRarelyDecisive, listFacts, TOP_FACTS} from "./facts.js";
 import {type Example, getQuestion, type Question} from "./questions.js";
 
 const MAX_FORECASTS = 10;
@@ -28,7 +28,7 @@ export interface RangeEnd extends Example {
 }
 
 /** An open fact. It has no `low` or `high` end if no example moves the TCO that way. */
-export interface Assumption extends Pick<Question, "label" | "assumed" | "flag"> {
+export interface Assumption extends Pick<Question, "label" | "assumed" | "flag" | "command"> {
   readonly id: FactId;
   /** The plan's own TCO in USD. */
   readonly tco: number;
@@ -45,12 +45,10 @@ export function* rankAssumptions(forecast: GrowthForecast): Steps<Assumption[]> 
 
   const {tco} = money;
   const context = {scenario: bomPlan.inputs, catalog, serverModel: getServerModel(plan)};
-  const facts = listFacts(context.scenario, catalog).open.map((id) => ({
-    id,
-    question: getQuestion(id, context),
-    ends: [] as RangeEnd[]
-  }));
-  const toAssumption = ({id, question: {label, assumed, flag}, ends}: (typeof facts)[number]): Assumption => {
+  const facts = listFacts(context.scenario, catalog)
+    .open.filter((id) => id !== "quota" || outgrowsOneQuota(forecast))
+    .map((id) => ({id, question: getQuestion(id, context), ends: [] as RangeEnd[]}));
+  const toAssumption = ({id, question: {label, assumed, flag, command}, ends}: (typeof facts)[number]): Assumption => {
     const moved = ends.filter((end) => Math.abs(end.tco - tco) > MIN_CHANGE * tco);
     const low = least(
       moved.filter((end) => end.tco < tco),
@@ -60,7 +58,7 @@ export function* rankAssumptions(forecast: GrowthForecast): Steps<Assumption[]> 
       moved.filter((end) => end.tco > tco),
       (end) => end.tco
     );
-    return {id, label, assumed, flag, tco, low, high};
+    return {id, label, assumed, flag, ...(command && {command}), tco, low, high};
   };
   const rank = () => sort(facts, (fact) => -getSwing(toAssumption(fact)));
 
@@ -76,7 +74,19 @@ export function* rankAssumptions(forecast: GrowthForecast): Steps<Assumption[]> 
 
   return rank()
     .map(toAssumption)
-    .filter((assumption, index) => index < TOP_FACTS || getSwing(assumption) > MIN_SWING * tco);
+    .filter((assumption, index) =>
+      isRarelyDecisive(assumption.id)
+        ? getSwing(assumption) > 0
+        : index < TOP_FACTS || getSwing(assumption) > MIN_SWING * tco
+    );
+}
+
+/** Returns whether the fleet's data would ever use up the headroom of one etcd. Otherwise, the quota decides nothing. */
+function outgrowsOneQuota({periods, growth: {scenario}}: GrowthForecast): boolean {
+  return periods.some(({plan}) => {
+    const fill = sum(plan.demand.managementClusters, (load) => load.etcdDbMB.likely / load.etcdAlarmMB.likely);
+    return 100 * fill > 100 - scenario.headroomPercent;
+  });
 }
 
 /** Returns no end if the example has no TCO. It bypasses the cache of forecasts, which holds the plan on screen. */

@@ -17,6 +17,8 @@ import {formatForecastDate} from "../../../model/base/forecast-dates.js";
 import {listLinks} from "../../../model/placement/latency.js";
 import type {BomPlan} from "../../../model/plan/bom-plan.js";
 import type {Plan} from "../../../model/plan/plan.js";
+import {checkOwnBook} from "../../../notices/cost-notices.js";
+import {findUnknownLinks} from "../../../notices/hub-notices.js";
 import {
   countAllowedClusters,
   countLargestShare,
@@ -100,7 +102,6 @@ const measures: Readonly<Record<MonthlyRequirementId & NumericRequirementId, Mea
     formatExcess: (_, target, plan) =>
       formatCount(countLargestShare(plan) - countAllowedClusters(target, plan), "clusters")
   },
-  // An unknown round trip misses nothing.
   maxRttMs: {
     measure: ({plan}, catalog) => max(listLinks(plan, catalog), ({ms}) => ms) ?? 0,
     format: formatMs,
@@ -221,6 +222,7 @@ export function findRequirementMisses(
 
     const miss = checkNumber(id, target, months, catalog);
     if (id === "budget") return miss ?? checkPrices(id, months, catalog) ?? [];
+    if (id === "maxRttMs") return miss ?? checkRoundTrips(months, catalog) ?? [];
 
     const shortage = id === "rtoMinutes" && checkRecoveryHardware(target, months, catalog);
     if (!shortage) return miss ?? [];
@@ -333,18 +335,46 @@ function checkNumber(
   };
 }
 
-/** Reports a budget as missed if some of the hardware has no price, because the cost is then only a minimum. */
-function checkPrices(
+/** Reports a requirement as missed from the first month in which it cannot be checked. */
+function findUnchecked(
   requirement: RequirementId,
+  months: readonly CheckedMonth[],
+  describe: (plan: Plan, date: string) => string | undefined
+): RequirementMiss | undefined {
+  for (const [index, month] of months.entries()) {
+    const message = describe(month.plan, formatLaterDate(month, index));
+    if (!message) continue;
+
+    const [summary = ""] = message.split(/\.(?: |$)/);
+    return {
+      requirement,
+      month: month.fleet?.month ?? 0,
+      date: month.fleet?.date ?? null,
+      needed: null,
+      message,
+      summary
+    };
+  }
+  return undefined;
+}
+
+/** A budget cannot be checked if the cost is only a minimum, or is not from the user's price book. */
+function checkPrices(
+  id: RequirementId,
   months: readonly CheckedMonth[],
   catalog: Catalog
 ): RequirementMiss | undefined {
-  const index = months.findIndex(({plan}) => plan.cost?.unpriced.length);
-  const month = months[index];
-  if (!month) return undefined;
+  const isTotal = id === "totalBudget";
+  return findUnchecked(id, months, ({cost, scenario}, date) => {
+    if (cost?.unpriced.length) return `${formatMessage(catalog, "requirement-miss/unpriced", {isTotal, date})}.`;
+    const isMissing = checkOwnBook(scenario, catalog);
+    return isMissing && formatMessage(catalog, "requirement-miss/own-book", {isTotal, book: scenario.ownBook});
+  });
+}
 
-  const params = {isTotal: requirement === "totalBudget", date: formatLaterDate(month, index)};
-  const summary = formatMessage(catalog, "requirement-miss/unpriced", params);
-  const date = month.fleet?.date ?? null;
-  return {requirement, month: month.fleet?.month ?? 0, date, needed: null, message: `${summary}.`, summary};
+function checkRoundTrips(months: readonly CheckedMonth[], catalog: Catalog): RequirementMiss | undefined {
+  return findUnchecked("maxRttMs", months, (plan, date) => {
+    const unknown = findUnknownLinks(plan, catalog);
+    return unknown && formatMessage(catalog, "requirement-miss/round-trip", {...unknown, date});
+  });
 }

@@ -9,7 +9,12 @@ import {type Offer, priceOffer} from "./offer.js";
 
 /** Offers a replica of the metrics bucket to a plan that must survive a region, unless it has one or cannot place one. */
 export function offerBucketReplica(input: ScenarioInput, catalog: Catalog, today: string): Offer | undefined {
-  if (input.survive !== "region" || input.replicateMetrics) return undefined;
+  return input.survive === "region" ? priceBucketReplica(input, catalog, today) : undefined;
+}
+
+/** Prices a replica of the metrics bucket, unless the plan has one or cannot place one. */
+export function priceBucketReplica(input: ScenarioInput, catalog: Catalog, today: string): Offer | undefined {
+  if (input.replicateMetrics) return undefined;
 
   const changes = {replicateMetrics: true};
   const {bill, cost} = plan({...input, ...changes}, catalog);

@@ -12,18 +12,22 @@ import {getBomTierToggleState, switchableBomTierIds} from "../../bom/switches.js
 import {forecastGrowth, type GrowthForecast} from "../../growth/forecast.js";
 import {type Offer, priceOffer} from "./offer.js";
 
-/** Offers each BOM tier that is off and can be turned on. An offer has the ID of its tier. */
-export function offerBomTiers(input: ScenarioInput, catalog: Catalog, today: string): Offer[] {
+export interface TierOffer extends Offer {
+  readonly turnsOn: boolean;
+}
+
+/** Prices each switch of a BOM tier that can be flipped. An offer has the ID of its tier. */
+export function offerBomTiers(input: ScenarioInput, catalog: Catalog, today: string): TierOffer[] {
   const {bomPlan, plan: planned} = forecastGrowth(input, catalog, today);
   if (!planned.cost) return [];
   const bom = buildBom(planned);
 
   return switchableBomTierIds.flatMap((id) => {
     const {isOn, changes, lockedBecause} = getBomTierToggleState(id, bomPlan, bom);
-    if (isOn || lockedBecause) return [];
+    if (lockedBecause) return [];
 
-    const offer = {...priceOffer(input, changes, catalog, today), id, label: getBomTierName(id)};
-    if (offer.changesCost) return offer;
+    const offer = {...priceOffer(input, changes, catalog, today), id, label: getBomTierName(id), turnsOn: !isOn};
+    if (isOn || offer.changesCost) return offer;
 
     // A tier that costs nothing still uses hardware.
     const added = diffHardware(planned, replan(bomPlan, changes, catalog).ordered);

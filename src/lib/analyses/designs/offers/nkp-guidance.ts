@@ -22,12 +22,12 @@ const countPeakClusters = ({management}: Plan): number =>
 export function describeNkpClusterGuidance(bomPlan: BomPlan, catalog: Catalog, today?: string): string {
   const planned = bomPlan.ordered;
   const {scenario} = planned;
-  const edition = findNkpEditionRow("ultimate", catalog);
+  const edition = findNkpEditionRow(scenario.edition === "pro" ? "pro" : "ultimate", catalog);
   if (!edition || resolvePlatformId(scenario) !== "nkp") return "";
 
-  const {clustersLow, clustersHigh: policyCap, label} = edition;
+  const {clustersLow, clustersHigh: policyCap, openEnded, label} = edition;
   const peak = countPeakClusters(planned);
-  const guidance = `For NKP ${label}, the unofficial guide suggests ${clustersLow} to ${policyCap}+ clusters per management cluster; this plan has ${formatNumber(peak)}.`;
+  const guidance = `For NKP ${label}, the unofficial guide suggests ${clustersLow} to ${policyCap}${openEnded ? "+" : ""} clusters per management cluster; this plan has ${formatNumber(peak)}.`;
   if (peak <= policyCap) return guidance;
 
   const layout = scenario.layout === "single" || scenario.layout === "sharded" ? "auto" : scenario.layout;

@@ -8,6 +8,8 @@ import {formatMessage} from "../../../inputs/catalog/messages.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../../inputs/scenario/fields.js";
 import {formatTcoLabel} from "../../../model/cost/cost.js";
+import {getMonthlyFigure} from "../../../notices/key-figures.js";
+import {forecastGrowth} from "../../growth/forecast.js";
 import {assessDesign, type Candidate} from "../assessment/assess.js";
 import {getLaterCost} from "../assessment/tco-parts.js";
 import {applyChanges} from "../candidates/settings.js";
@@ -26,6 +28,8 @@ export interface Offer extends Candidate {
   readonly shortPrice: string;
   /** The increase in TCO, in whole USD. It is negative for a saving. */
   readonly addedUsd: number;
+  /** The same in the display currency. */
+  readonly tcoChange: number;
   /** The change in amortized cost, in USD per month. */
   readonly amortizedChange: number;
   /** Whether any cost changes by a dollar or more. */
@@ -49,12 +53,14 @@ export function priceOffer(input: ScenarioInput, changes: ScenarioInput, catalog
 
   // Pages round each figure, so the difference between the rounded figures is the one that a user can check.
   const currency = getDisplayCurrency(input);
-  const subtract = (key: "upfront" | "monthly" | "tco", rate = currency.rate) =>
+  const subtract = (key: "upfront" | "monthly" | "amortizedMonthly" | "tco", rate = currency.rate) =>
     Math.round(rate * design[key]) - Math.round(rate * current[key]);
   const format = (amount: number) =>
     amount !== 0 && `${amount > 0 ? "+" : ""}${formatCurrencyAmount(amount, currency)}`;
 
-  const [upfront, monthly, tco] = [subtract("upfront"), subtract("monthly"), subtract("tco")];
+  const isAmortized = getMonthlyFigure(forecastGrowth(input, catalog, today).plan).key === "amortized";
+  const monthly = subtract(isAmortized ? "amortizedMonthly" : "monthly");
+  const [upfront, tco] = [subtract("upfront"), subtract("tco")];
   const later = currency.rate * (getLaterCost(design) - getLaterCost(current));
   const prices = [
     formatMessage(catalog, "offer/payments", {upfront: format(upfront), monthly: format(monthly)}),
@@ -81,6 +87,7 @@ export function priceOffer(input: ScenarioInput, changes: ScenarioInput, catalog
       : formatMessage(catalog, "offer/free"),
     ...(!(design.isPriced && current.isPriced) && {price: NOT_PRICED, shortPrice: NOT_PRICED}),
     addedUsd: subtract("tco", 1),
+    tcoChange: tco,
     amortizedChange: roundToCents(design.amortizedMonthly - current.amortizedMonthly),
     changesCost: prices.length > 0
   };
