@@ -7,7 +7,7 @@ import {downloadText, exportBom, goTo, visit} from "./browser.js";
 import {TODAY} from "./clock.js";
 
 const xlFlags = [
-  "--clusters 1800 --machines 45000 --regions us-west,us-east,eu",
+  "--clusters 1800 --machines 45000 --regions us-west,us-east,eu --platform argo-cd",
   "--etcd-nodes dedicated --observability-nodes dedicated --fleet-controller true --centralize-metrics true"
 ].join(" ");
 
