@@ -14,7 +14,7 @@ const files = {
 
 describe("a version that is newer than the tables", () => {
   test.each([
-    ["capiVersion", "v1.14"],
+    ["capiVersion", "v1.15"],
     ["providerVersion", "v1.16"]
   ] as const)("%s is sized as %s, with a warning", (field, newest) => {
     const newer = plan({...fleet, [field]: versions[field]});
@@ -40,7 +40,7 @@ describe("a version that is newer than the tables", () => {
   ])("is saved in a plan and refused by config: %s", async (flags) => {
     expect(parseScenario(await commandOutput(`plan ${flags} --format json`, files))).toMatchObject(versions);
     await expect(commandLine(`config ${flags} --format json`, files)).rejects.toThrow(
-      /Cluster API v1.40 and CAP. v2.0.*Set --capi-version to v1.14 and --provider-version to v1/
+      /Cluster API v1.40 and CAP. v2.0.*Set --capi-version to v1.15 and --provider-version to v1/
     );
   });
 

@@ -140,7 +140,7 @@ describe("today's plan", () => {
     const {output, over} = await run("plan --clusters 700 --fail-on hard", saved);
     expect(over).toMatch(/approved hardware is too small for 700 clusters \(Order \d+ servers now/);
     expect((await run("grow --clusters 700 --fail-on soft", saved)).over).toContain("approved");
-    expect((await run("plan --clusters 700 --fail-on quota", saved)).over).not.toContain("approved");
+    expect((await run("plan --clusters 700 --fail-on quota", saved)).over).toContain("approved");
     expect((await run("plan --fail-on hard", output)).over).toBe("");
   });
 

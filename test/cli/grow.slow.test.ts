@@ -48,7 +48,7 @@ describe("headroom grow", () => {
     );
     expect((await commandLine(`${fleet} --horizon 21 --fail-on hard`)).over).toBe("");
     const sharded = await commandLine(`${fleet} --horizon 2 --layout sharded --fail-on hard`);
-    expect(sharded.over).toMatch(/^check failed: from \d{4}-\d\d-\d\d: sharding-capx: the Nutanix provider/);
+    expect(sharded.over).toMatch(/^check failed: sharding-capx from \d{4}-\d\d-\d\d: the Nutanix provider/);
     expect((await commandLine(`${fleet} --horizon 21 --fail-on cost>1`)).over).toMatch(
       /^check failed: cost from 2026-12-01: \$[\d,]+\/month exceeds the limit of \$1\/month$/
     );

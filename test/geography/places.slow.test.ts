@@ -132,10 +132,14 @@ describe("an unknown round trip", () => {
     ]);
   });
 
-  test.each(["London,prod", "prod,London,Sydney"])("is reported, and fails no gate: %s", async (names) => {
-    const {output, over} = await commandLine(`plan --regions ${names} --max-rtt-ms 50 --fail-on soft --format table`);
-    expect(over).toBe("");
-    expect(output).toContain("[round-trip-unknown]");
-    expect(output).not.toContain("[latency]");
-  });
+  test.each(["London,prod", "prod,London,Sydney"])(
+    "fails the requirement that it leaves unchecked: %s",
+    async (names) => {
+      const {output, over} = await commandLine(
+        `plan --regions ${names} --max-rtt-ms 50 --fail-on requirements --format table`
+      );
+      expect(over).toMatch(/cannot be checked.*Enter a location for prod/);
+      expect(output).not.toContain("[latency]");
+    }
+  );
 });

@@ -212,7 +212,8 @@ describe("verify --cluster", () => {
       /^### Headroom\n\n\*\*Check failed: etcd-db.*\n\n\*\*Changes since[\s\S]*Control plane CPU[\s\S]*\n1[.] Now: Defragment etcd .* The database is at 93%/
     );
     expect(over).toMatch(/^check failed: etcd-db/);
-    expect((await headroom("verify --fail-on cost>1000000", snapshots)).over).toBe("");
+    expect((await headroom("verify --fail-on cost>1000000", snapshots)).over).toMatch(/^check failed: etcd-db/);
+    expect((await headroom("verify --fail-on cost>1000000", snapshots.slice(0, 1))).over).toBe("");
   });
 
   test("gives each recommended action the same date as the grow command does", async () => {

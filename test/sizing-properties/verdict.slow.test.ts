@@ -51,13 +51,13 @@ const faults: Readonly<Record<string, Fault>> = {
   "a full etcd": {
     flags: split("--management-clusters 1 --extra-objects argo-cd:500 --set limit/etcd-db=1"),
     fails: conditions,
-    words: /etcd database is/
+    words: /MB of etcd data vs\. your limit/
   },
   "a failing disk": {flags: split("--etcd-disk-ms 80"), fails: conditions, words: /80 ms disk fails/},
   "an exceeded cap": {
     flags: (clusters) => `--management-clusters 1 --policy-cap ${clusters - 1}`.split(" "),
     fails: ["policy"],
-    words: /your (limit|cap|policy)/
+    words: /vs\. a configured maximum/
   },
   "a missed budget": {flags: split("--budget 1"), fails: ["requirements"], words: /xceeds the .*budget/},
   "a required round trip that is unknown": {
@@ -90,7 +90,7 @@ const drawFleets = async (seed: number): Promise<{clusters: number; flags: strin
   (await fc.sample(fleets, {numRuns: tries(16, 4), seed: Number(process.env.SEED ?? 1) + seed})).map((fleet) => ({
     clusters: fleet.clusters,
     flags:
-      `--clusters ${fleet.clusters} --machines ${fleet.clusters * fleet.size} --platform ${fleet.platform} --growth-percent ${fleet.growth} --today ${TODAY} --prism-concurrency 10`.split(
+      `--clusters ${fleet.clusters} --machines ${fleet.clusters * fleet.size} --platform ${fleet.platform} --growth-percent ${fleet.growth} --today ${TODAY} --provisioning-concurrency 10`.split(
         " "
       )
   }));

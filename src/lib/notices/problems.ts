@@ -1,6 +1,7 @@
 // Lists what is wrong with one plan, and states the worst of it. It is fast enough for every frame of a slider drag.
 // `listProblems()` adds what needs the forecast. Nothing else decides whether a plan is sound.
 
+import {sort} from "d3-array";
 import {memoize} from "../common/engine/memoize.js";
 import {lowerFirst} from "../common/text/format.js";
 import {formatMessage} from "../inputs/catalog/messages.js";
@@ -56,7 +57,7 @@ export const listPlanProblems = memoize((plan: Plan): readonly Problem[] => {
     ...describeUnfitHardware(plan, catalog)
   ].flatMap(({code, obstacle}) => (obstacle ? toBlocker(code, obstacle) : []));
 
-  const limits = plan.limits.flatMap((limit): Problem | [] => {
+  const limits = sort(plan.limits, ({utilisation}) => -utilisation).flatMap((limit): Problem | [] => {
     if (limit.status !== "over") return [];
     const {id: code} = limit;
     const usage = `${formatLimitUsage(limit)}.`;
@@ -82,8 +83,9 @@ export const listPlanProblems = memoize((plan: Plan): readonly Problem[] => {
   ];
 });
 
+/** Says that a limit is exceeded, or returns "" if it is not. */
 export const describeExceededLimit = (limit: Plan["limits"][number]): string =>
-  `Limit exceeded: ${formatLimitUsage(limit)}.`;
+  limit.status === "over" ? `Limit exceeded: ${formatLimitUsage(limit)}.` : "";
 
 export const isBlocker = ({severity}: Problem): boolean => severity === "blocker";
 

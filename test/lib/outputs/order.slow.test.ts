@@ -221,14 +221,15 @@ describe("BOM tiers and disk latency targets in the request for quote", () => {
   test("VMs of the same size are listed separately if their BOM tiers differ", () => {
     const specification = "4 vCPU, 16 GiB RAM, 100 GiB disk, on existing hosts";
     // Without NKP's own objects to cache, the fleet controller has its minimum number of workers.
-    const input = {...xlOnNkp, managementClusters: 6, tenants: {nkp: 0}};
+    const input = {...xlOnNkp, platform: "cluster-api", managementClusters: 6} as const;
     const sameSize = parse(forecastOrder(input, 1)).filter(
       (row) => row.Location === "us-west" && row.Specification === specification
     );
 
-    // Two management clusters with three control plane nodes each, and the fleet controller's three workers.
+    // Two management clusters with three control plane nodes and two workers each, and the fleet controller's three workers.
     expect(sameSize.map(({Tier, Quantity}) => [Tier, Quantity])).toEqual([
       ["Control plane", "6"],
+      ["Platform workers", "4"],
       ["Fleet controller", "3"]
     ]);
   });

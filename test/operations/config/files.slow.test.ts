@@ -59,7 +59,17 @@ describe("generated configuration files", () => {
     );
     for (const [name, {scenario, paths}] of Object.entries(released)) {
       const written = listPaths(fleetContextFor(scenario), "all");
-      expect([name, paths.split(" ").filter((path) => !written.includes(path))]).toEqual([name, []]);
+      // NKP cannot connect to an external etcd.
+      const etcd = [
+        "kubeadm/external-etcd.yaml",
+        "etcd/start-member.sh",
+        "etcd/certificates.sh",
+        "etcd/install-member.sh"
+      ];
+      expect([name, paths.split(" ").filter((path) => !written.includes(path))]).toEqual([
+        name,
+        name === "NKP" ? etcd : []
+      ]);
     }
   });
 
@@ -89,8 +99,8 @@ describe("generated configuration files", () => {
   });
 
   test("have a share link in their header that reproduces the plan and its selected versions", () => {
-    for (const chosen of [{}, {kubernetes: "v1.30"}, {etcd: "v3.7"}, {etcd: "v3.4", kubernetes: "v1.37"}]) {
-      const scenario = {clusters: 60, provider: "aws"} as const;
+    for (const chosen of [{}, {kubernetes: "v1.30"}, {etcd: "v3.5"}, {etcd: "v3.4", kubernetes: "v1.36"}]) {
+      const scenario = {clusters: 60, provider: "aws", platform: "cluster-api"} as const;
       const context = fleetContextFor(scenario, chosen);
       const text = everyFile(context).find(({path}) => path === "etcd/start-member.sh")?.text;
       const query = /: configuration(\?\S+)$/m.exec(text ?? "")?.[1] ?? "";

@@ -61,7 +61,7 @@ describe("the storage table", () => {
   });
 
   test("separates etcd's expected load from its minimum", () => {
-    const {planned, rows} = planStorage({clusters: 300, etcdNodes: "own"});
+    const {planned, rows} = planStorage({clusters: 300, etcdNodes: "own", platform: "argo-cd"});
     const writes = planned.demand.managementClusters[0]?.peakWritesPerSecond.likely ?? 0;
     const etcd = rows.find(({storageClass}) => storageClass === "etcd");
     const members = planned.bill.find(({hostsEtcd}) => hostsEtcd)?.nodes.plan ?? 0;

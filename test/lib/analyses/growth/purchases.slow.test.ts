@@ -344,7 +344,16 @@ describe("purchase schedule", () => {
     // With 4 vCPU, it moves to another instance family. The workers keep their size.
     const overrides = {"rule/large-api-vcpu": 4, "rule/ladder-memory-ratio": 3};
     const forecast = forecastGrowth(
-      {...onAws, machines, platform: "cluster-api", headroomPercent: 0, policyCap: 540, measured, overrides},
+      {
+        ...onAws,
+        machines,
+        platform: "cluster-api",
+        capiVersion: "v1.13",
+        headroomPercent: 0,
+        policyCap: 540,
+        measured,
+        overrides
+      },
       aws,
       NOVEMBER
     );

@@ -63,6 +63,7 @@ const scenarios: ScenarioInput[] = [
   ...[5, 30, 80, 300, 1_000, 3_000, 8_000].map((clusters) => ({clusters, basis: "larger", centraliseMetrics: true})),
   ...["starter", "pro", "ultimate"].map((edition) => ({edition, basis: "guide"})),
   {...allComponents, centraliseMetrics: true, metricsFilter: "all", capiVersion: "v1.4", crsPayloadKB: 10},
+  {clusters: 30, provider: "vsphere", hosts: "new", prices: {"onprem/licence-usd-per-core": 350}},
   {clusters: 5, platform: "flux", managementTopology: "compact", licences: {fleetCore: 1}},
   {clusters: 6_000, managementClusters: 1, etcdNodes: "own", ipAddresses: 9_000, provisioningWindowHours: 9},
   {clusters: 3_000, regions, layout: "regional", regionMachines: {"eu-west-1": 50_000, "us-east-1": 10_000}},

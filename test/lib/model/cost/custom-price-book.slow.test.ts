@@ -27,8 +27,7 @@ describe("price book CSV export", () => {
   test("writes one row per price or parameter, with instance and region details", () => {
     const rows = csvParse(formatPriceBookCsv(aws).replace("\ufeff", ""));
     expect(rows).toHaveLength(listPrices(aws, listReferenceRegions(aws)).length + aws.traffic.length);
-    expect(rows[0]).toMatchObject({
-      id: "aws/us-east-1/m6i.xlarge/on-demand",
+    expect(rows.find(({id}) => id === "aws/us-east-1/m6i.xlarge/on-demand")).toMatchObject({
       region: "us-east-1",
       usd: "0.192",
       unit: "USD/h",

@@ -68,7 +68,7 @@ describe("an overridden setting", () => {
     "--min-management-clusters 2 --management-clusters 3",
     "--min-management-clusters 3 --scale-out-at 10",
     "--scale-out-at 30 --management-clusters 2",
-    "--etcd-members 5 --pool etcd=5 --pool control-plane=3",
+    "--platform argo-cd --etcd-members 5 --pool etcd=5 --pool control-plane=3",
     "--etcd-members 5 --environments prod,test",
     "--environments prod,test --pool canary/control-plane=3 --pool test/control-plane=5",
     "--customers 2 --environments prod,test --pool prod/control-plane=5",

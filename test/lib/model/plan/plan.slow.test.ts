@@ -20,9 +20,10 @@ describe("plan() for any scenario", () => {
       fc.property(scenario, (input) => {
         const planned = buildPlan(input);
         const {management, bill, totals, scenario: used} = planned;
-        expect(listBlockers(planned).map(({reason}) => reason)).toEqual(
-          listNotices(planned).flatMap(({obstacle}) => obstacle ?? [])
-        );
+        // Every exceeded hard limit is a blocker, also one that no notice calls an obstacle.
+        const obstacles = listNotices(planned).flatMap(({obstacle}) => obstacle ?? []);
+        const blockers = listBlockers(planned).filter(({reason, isLimit}) => !isLimit || obstacles.includes(reason));
+        expect(blockers.map(({reason}) => reason).toSorted()).toEqual(obstacles.toSorted());
         expect(
           ranges(planned).filter(({low, plan, high}) => !(0 <= low && low <= plan && plan <= high && high < Infinity))
         ).toEqual([]);
