@@ -274,7 +274,7 @@ describe("the BOM on screen", () => {
   });
 
   test("adds up in the tier table with the guide's sizing", async () => {
-    const {page} = await visit("", {example: true});
+    const {page} = await visit("?clusters=1800&machines=45000&regions=us-west,us-east,eu&centraliseMetrics=true");
     await page.getByRole("combobox", {name: "Sizing method"}).selectOption("guide");
     await expect.poll(() => readText(page, ".key-figures")).toContain("1,866");
     await waitForCurrentResults(page);

@@ -49,7 +49,7 @@ describe("the Deploy page", () => {
 
     await openDrawer(page, "Software");
     const capi = page.getByLabel("Cluster API version", {exact: true});
-    expect(await capi.locator(":checked").textContent()).toBe("v1.40 (planned as v1.14)");
+    expect(await capi.locator(":checked").textContent()).toBe("v1.40 (planned as v1.15)");
     await page.getByLabel(scenarioFields.provider.label, {exact: true}).selectOption("vsphere");
     await expect.poll(() => settingsInAddress(page)).toMatchObject({provider: "vsphere", capiVersion: "v1.40"});
     expect(settingsInAddress(page)).not.toHaveProperty("providerVersion");

@@ -62,7 +62,7 @@ export const renderReplicaButton = ({changes}: Pick<Offer, "changes">): HTMLElem
   el(
     "small",
     "",
-    createLink("Add the replica", "Add a replica of the metrics bucket", () =>
+    createLink("Add the replica", "Add the replica of the metrics bucket", () =>
       applyOffer(changes, "Applied: metrics bucket replica.")
     )
   );
