@@ -24,16 +24,19 @@ describe("the metrics agent on NKP", () => {
         targets: ["10.0.0.7:10250"],
         labels: {__meta_kubernetes_node_name: "worker-1", instance: "worker-1"}
       };
-      const jobs: {job_name: string}[] = values.prometheus.prometheusSpec.additionalScrapeConfigs;
+      const jobs: {job_name: string; kubernetes_sd_configs: unknown}[] =
+        values.prometheus.prometheusSpec.additionalScrapeConfigs;
       const promtool = (name: string, scrape_configs: readonly object[], ...args: string[]) => {
         writeFileSync(join(folder, name), JSON.stringify({scrape_configs}));
         return spawnSync("promtool", ["check", ...args], {cwd: folder, encoding: "utf8"});
       };
-      const {status, stderr} = promtool("real.yaml", jobs, "config", "--syntax-only", "real.yaml");
+      expect(jobs.map((job) => job.kubernetes_sd_configs)).toEqual(jobs.map(() => [{role: "node"}]));
+
+      // A static target stands in for the node. Debian's promtool is built without Kubernetes discovery.
+      const stubs = jobs.map((job) => ({...job, kubernetes_sd_configs: undefined, static_configs: [node]}));
+      const {status, stderr} = promtool("stub.yaml", stubs, "config", "--syntax-only", "stub.yaml");
       expect(status, stderr).toBe(0);
 
-      // A static target stands in for the node that Kubernetes would list.
-      const stubs = jobs.map((job) => ({...job, kubernetes_sd_configs: [], static_configs: [node]}));
       const targets = jobs.flatMap(({job_name}) =>
         JSON.parse(promtool("stub.yaml", stubs, "service-discovery", "--timeout=1s", "stub.yaml", job_name).stdout)
       );
