@@ -39,7 +39,7 @@ describe.each<ScenarioInput>([{hosts: "existing"}, {hosts: "new"}, {provider: "a
   test("the switch of Thanos says what turning it off saves", () => {
     const saving = Math.round(on?.money?.tco ?? 0) - Math.round(off?.money?.tco ?? 0);
     expect(saving).toBeGreaterThan(0);
-    expect(thanos).toMatchObject({turnsOn: false, tcoChange: -saving});
+    expect(thanos).toMatchObject({turnsOn: false, addedUsd: -saving});
   });
 });
 

@@ -251,7 +251,9 @@ describe("the Overview page", () => {
   });
 
   test("keeps keyboard focus when a tier's switch or the sizing method redraws the tier table", async () => {
-    const {page, problems} = await visit("?clusters=1800&machines=45000&regions=us-west,us-east,eu&centraliseMetrics=true");
+    const {page, problems} = await visit(
+      "?clusters=1800&machines=45000&regions=us-west,us-east,eu&centraliseMetrics=true"
+    );
     const thanos = page.getByRole("switch", {name: "Thanos"});
     const readTco = async () => amount(await textOf(page, '.key-figures [data-explain="summary.tcoUsd"]'));
     await waitForCurrentResults(page);

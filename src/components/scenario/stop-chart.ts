@@ -2,7 +2,7 @@
 
 import {max} from "d3-array";
 import {describeDesignChange, type PlanOutline} from "../../lib/analyses/queries/outline.js";
-import {type Currency, formatCurrencyWithDecimals, formatUsdInCurrency, USD} from "../../lib/common/text/currency.js";
+import {type Currency, formatShortAmount, formatUsdInCurrency, USD} from "../../lib/common/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/common/text/format.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {el, setText} from "../dom.js";
@@ -134,9 +134,3 @@ const describeTco = ({tco}: PlanOutline, currency: Currency): string =>
 
 const describeHardware = ({hardware, managementClusters, hasProblem}: PlanOutline): string =>
   hasProblem ? "The plan is too small" : `${hardware}, ${formatCount(managementClusters, "management clusters")}`;
-
-const shortNumber = new Intl.NumberFormat("en-US", {notation: "compact"});
-
-/** Formats an amount such as "$1.4M" or "$108k". */
-const formatShortAmount = (usd: number, currency: Currency): string =>
-  formatCurrencyWithDecimals(usd * currency.rate, currency, (amount) => shortNumber.format(amount).replace("K", "k"));

@@ -4,7 +4,7 @@ import {type Bom, type BomTierId, getBomTierName} from "../../lib/analyses/bom/b
 import {holdsReceive} from "../../lib/analyses/bom/metrics-notes.js";
 import {getBomTierToggleState, switchableBomTierIds} from "../../lib/analyses/bom/switches.js";
 import type {TierOffer} from "../../lib/analyses/designs/offers/components.js";
-import {formatCurrencyAmount} from "../../lib/common/text/currency.js";
+import {formatShortAmount} from "../../lib/common/text/currency.js";
 import {lowerFirst, upperFirst} from "../../lib/common/text/format.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {includesBomTier} from "../../lib/inputs/tiers/registry.js";
@@ -38,9 +38,9 @@ export function renderSaving(tier: BomTierId, live: PlanRenderContext, bom: Bom,
   if (!switchableBomTierIds.includes(tier) || getBomTierToggleState(tier, live.bomPlan, bom).lockedBecause) return "";
 
   const offer = offers?.value.find(({id, turnsOn}) => id === tier && !turnsOn);
-  const amount = offer?.design.isPriced && formatCurrencyAmount(Math.abs(offer.tcoChange), bom.currency);
+  const amount = offer?.design.isPriced && formatShortAmount(Math.abs(offer.addedUsd), bom.currency);
   const text =
-    amount && (offer.tcoChange ? `Off ${offer.tcoChange < 0 ? "saves" : "adds"} ${amount}` : "Off saves nothing");
+    amount && (offer.addedUsd ? `Off ${offer.addedUsd < 0 ? "saves" : "adds"} ${amount} TCO` : "Off saves nothing");
   const title = offer && `Turning it off: ${offer.price}`;
   return dimElementWhenStale(el("small", {class: "saving", title}, text || "\u00a0"), offers?.input === live.input);
 }

@@ -55,3 +55,9 @@ export function convertDollarAmountsInText(text: string, currency: Currency): st
 export function getCurrencyPrefix({code}: Pick<Currency, "code">): string {
   return Object.hasOwn(symbols, code) ? (symbols[code] as string) : `${code}\u00a0`;
 }
+
+const shortNumber = new Intl.NumberFormat("en-US", {notation: "compact"});
+
+/** Converts an amount in USD and formats it like "$1.4M" or "$108k". */
+export const formatShortAmount = (usd: number, currency: Currency): string =>
+  formatCurrencyWithDecimals(usd * currency.rate, currency, (amount) => shortNumber.format(amount).replace("K", "k"));

@@ -28,8 +28,6 @@ export interface Offer extends Candidate {
   readonly shortPrice: string;
   /** The increase in TCO, in whole USD. It is negative for a saving. */
   readonly addedUsd: number;
-  /** The same in the display currency. */
-  readonly tcoChange: number;
   /** The change in amortized cost, in USD per month. */
   readonly amortizedChange: number;
   /** Whether any cost changes by a dollar or more. */
@@ -87,7 +85,6 @@ export function priceOffer(input: ScenarioInput, changes: ScenarioInput, catalog
       : formatMessage(catalog, "offer/free"),
     ...(!(design.isPriced && current.isPriced) && {price: NOT_PRICED, shortPrice: NOT_PRICED}),
     addedUsd: subtract("tco", 1),
-    tcoChange: tco,
     amortizedChange: roundToCents(design.amortizedMonthly - current.amortizedMonthly),
     changesCost: prices.length > 0
   };
