@@ -39,8 +39,7 @@ export function renderSaving(tier: BomTierId, live: PlanRenderContext, bom: Bom,
 
   const offer = offers?.value.find(({id, turnsOn}) => id === tier && !turnsOn);
   const amount = offer?.design.isPriced && formatShortAmount(Math.abs(offer.addedUsd), bom.currency);
-  const text =
-    amount && (offer.addedUsd ? `Off ${offer.addedUsd < 0 ? "saves" : "adds"} ${amount} TCO` : "Off saves nothing");
+  const text = amount && (offer.addedUsd ? `Off: ${offer.addedUsd < 0 ? "−" : "+"}${amount} TCO` : "Off: same TCO");
   const title = offer && `Turning it off: ${offer.price}`;
   return dimElementWhenStale(el("small", {class: "saving", title}, text || "\u00a0"), offers?.input === live.input);
 }
