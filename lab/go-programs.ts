@@ -30,6 +30,15 @@ interface Project {
 const kubernetesStagingModules =
   "api apiextensions-apiserver apimachinery apiserver cli-runtime client-go cloud-provider cluster-bootstrap code-generator component-base component-helpers controller-manager cri-api cri-client cri-streaming csi-translation-lib dynamic-resource-allocation endpointslice externaljwt kms kube-aggregator kube-controller-manager kube-proxy kube-scheduler kubectl kubelet metrics mount-utils pod-security-admission sample-apiserver streaming";
 
+/** These are the replacements in Thanos's own go.mod, which Go ignores in a dependency. */
+const thanosReplacements = {
+  "capnproto.org/go/capnp/v3": "capnproto.org/go/capnp/v3 v3.0.0-alpha.30",
+  "github.com/bradfitz/gomemcache": "github.com/themihai/gomemcache v0.0.0-20180902122335-24332e2d58ab",
+  "github.com/sercand/kuberesolver/v4": "github.com/sercand/kuberesolver/v5 v5.1.1",
+  "github.com/vimeo/galaxycache": "github.com/thanos-community/galaxycache v0.0.0-20211122094458-3a32041a1f1e",
+  "zenhack.net/go/util": "github.com/zenhack/go-util v0.0.0-20231005031245-66f5419c2aea"
+};
+
 /** The lab builds these projects at these versions, which also determine the versions of their dependencies. */
 const projects = {
   etcd: {
@@ -97,13 +106,13 @@ const projects = {
     modules: ["github.com/thanos-io/thanos"],
     tags: "slicelabels",
     ownFiles: ["synthetic-metrics.go", "synthetic-labels.go", "synthetic-remote-write.go"],
-    replaced: {
-      "capnproto.org/go/capnp/v3": "capnproto.org/go/capnp/v3 v3.0.0-alpha.30",
-      "github.com/bradfitz/gomemcache": "github.com/themihai/gomemcache v0.0.0-20180902122335-24332e2d58ab",
-      "github.com/sercand/kuberesolver/v4": "github.com/sercand/kuberesolver/v5 v5.1.1",
-      "github.com/vimeo/galaxycache": "github.com/thanos-community/galaxycache v0.0.0-20211122094458-3a32041a1f1e",
-      "zenhack.net/go/util": "github.com/zenhack/go-util v0.0.0-20231005031245-66f5419c2aea"
-    }
+    replaced: thanosReplacements
+  },
+  "thanos-v0.43": {
+    version: "v0.43.0",
+    modules: ["github.com/thanos-io/thanos"],
+    tags: "slicelabels",
+    replaced: thanosReplacements
   }
 } as const satisfies Readonly<Record<string, Project>>;
 
@@ -138,6 +147,7 @@ export const goPrograms = {
   "kustomize-controller": ["flux", "github.com/fluxcd/kustomize-controller"],
   "helm-controller": ["flux", "github.com/fluxcd/helm-controller"],
   thanos: ["thanos", "github.com/thanos-io/thanos/cmd/thanos"],
+  "thanos-v0.43": ["thanos-v0.43", "github.com/thanos-io/thanos/cmd/thanos"],
   "synthetic-metrics": ["thanos", "."],
   "cluster-proxy": ["cluster-proxy", "."],
   "wan-proxy": ["wan-proxy", "."],

@@ -11,7 +11,15 @@ import {
   readProcessIo,
   sumMetric
 } from "./readings.js";
-import {createFolder, generateMetrics, HOUR_MS, startThanos, type ThanosLoad, type ThanosServer} from "./thanos.js";
+import {
+  createFolder,
+  generateMetrics,
+  HOUR_MS,
+  startThanos,
+  type ThanosLoad,
+  type ThanosRelease,
+  type ThanosServer
+} from "./thanos.js";
 
 const REPLICATION_FACTOR = 2;
 /** Memory does not depend on the batch size, so those runs send many scrapes at a time to finish sooner. */
@@ -26,7 +34,11 @@ interface Receive {
   readonly send: (options: Readonly<Record<string, string | number>>) => Promise<number>;
 }
 
-async function startReceive(workspace: LabWorkspace, {streams, ...load}: ThanosLoad): Promise<Receive> {
+async function startReceive(
+  workspace: LabWorkspace,
+  {streams, ...load}: ThanosLoad,
+  release?: ThanosRelease
+): Promise<Receive> {
   const data = createFolder(workspace);
   const ingesters = [];
   for (const ordinal of range(streams)) {
@@ -35,17 +47,18 @@ async function startReceive(workspace: LabWorkspace, {streams, ...load}: ThanosL
       `--label=replica="${ordinal}"`,
       "--tsdb.out-of-order.time-window=4h"
     ];
-    ingesters.push(await startThanos(workspace, "receive", flags));
+    ingesters.push(await startThanos(workspace, "receive", flags, release));
   }
 
-  const router = await startThanos(workspace, "receive", [
+  const routerFlags = [
     '--label=router="0"',
     `--tsdb.path=${createFolder(workspace)}`,
     `--receive.hashrings=${JSON.stringify([{endpoints: ingesters.map(({grpcAddress}) => grpcAddress)}])}`,
     "--receive.hashrings-algorithm=ketama",
     `--receive.replication-factor=${REPLICATION_FACTOR}`,
     "--receive-forward-timeout=2m"
-  ]);
+  ];
+  const router = await startThanos(workspace, "receive", routerFlags, release);
   const startMs = Date.now() - load.hours * HOUR_MS;
   const target = {receiver: router.writeUrl, writePath: "/api/v1/receive", fullLabels: "true", startMs};
   const send: Receive["send"] = async (options) =>
@@ -93,8 +106,12 @@ async function stopAndReadPeakMemoryMB({pid, stop}: ThanosServer): Promise<numbe
 }
 
 /** Measures CPU time, traffic and disk writes for requests like an agent's: 2,000 series with one sample each. */
-export async function measureReceiveRate(workspace: LabWorkspace, load: ThanosLoad): Promise<Record<string, number>> {
-  const {router, ingesters, send} = await startReceive(workspace, load);
+export async function measureReceiveRate(
+  workspace: LabWorkspace,
+  load: ThanosLoad,
+  release?: ThanosRelease
+): Promise<Record<string, number>> {
+  const {router, ingesters, send} = await startReceive(workspace, load, release);
   const readCounters = () => ({
     routerCpuSeconds: readProcessCpuSeconds(router.pid).own,
     ingesterCpuSeconds: sum(ingesters, ({pid}) => readProcessCpuSeconds(pid).own),

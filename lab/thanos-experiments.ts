@@ -50,6 +50,7 @@ export const thanosExperiments = {
   "receive-memory": (workspace, load) => measureIngesterMemory(workspace, load, false),
   "receive-backlog": (workspace, load) => measureIngesterMemory(workspace, load, true),
   "receive-rate": measureReceiveRate,
+  "receive-rate-v0.43": (workspace, load) => measureReceiveRate(workspace, load, "thanos-v0.43"),
   receiver: (workspace, load) => measureReceiver(workspace, load, 10),
   "unbatched-receiver": (workspace, load) => measureReceiver(workspace, load, 1)
 } satisfies Record<string, (workspace: LabWorkspace, load: ThanosLoad) => Promise<Figures>>;

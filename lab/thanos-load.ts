@@ -6,7 +6,7 @@ import {csvFormat, csvParse, sort} from "d3";
 import {buildGoProgram, prepareGoModule} from "./go-programs.js";
 import {enforceMemoryLimit, runInWorkspace} from "./processes.js";
 import {describeMachine, readProgramVersion} from "./readings.js";
-import {LARGEST_BLOCK_HOURS, type ThanosLoad} from "./thanos.js";
+import {LARGEST_BLOCK_HOURS, type ThanosLoad, type ThanosRelease} from "./thanos.js";
 import {thanosExperiments} from "./thanos-experiments.js";
 
 const RESULTS_FILE = "data/measurements/thanos-load.csv";
@@ -63,6 +63,8 @@ const runs: readonly Run[] = [
   ["receive-backlog", "fit", {...fullHead, series: 60_000}],
   ["receive-rate", "fit", {...quarterHour, series: 50_000}],
   ["receive-rate", "held-out", {...quarterHour, series: 120_000}],
+  ["receive-rate-v0.43", "held-out", {...quarterHour, series: 50_000}],
+  ["receive-rate-v0.43", "held-out", {...quarterHour, series: 120_000}],
   ["requests", "fit", {blocks: 50}],
   ["requests", "held-out", {blocks: 200}],
   ["receiver", "fit", {...twoCompactions, series: 25_000}],
@@ -94,21 +96,23 @@ function selectRuns(names: readonly string[]): readonly Run[] {
 /** Runs the named experiments, or all of them, and replaces each run's rows in the results as soon as it finishes. */
 export async function measureThanos(names: readonly string[], report: (line: string) => void): Promise<void> {
   const selected = selectRuns(names);
-  await buildGoProgram("thanos", {report});
   await buildGoProgram("synthetic-metrics", {report});
-  const provenance = {
+  const describeRun = (release: ThanosRelease) => ({
     date: new Date().toISOString().slice(0, 10),
-    version: `Thanos ${prepareGoModule("thanos").version}, Prometheus ${readProgramVersion("prometheus")}`,
+    version: `Thanos ${prepareGoModule(release).version}, Prometheus ${readProgramVersion("prometheus")}`,
     machine: describeMachine(tmpdir()),
     source: "thanos-measured",
     section: "npm run measure -- thanos",
     kind: "measured"
-  };
+  });
 
   for (const run of selected) {
     const [experiment, use, size] = run;
     const load = {...defaultLoad, ...size};
     const name = formatRunName(run);
+    const release = experiment.endsWith("v0.43") ? "thanos-v0.43" : "thanos";
+    await buildGoProgram(release, {report});
+    const provenance = describeRun(release);
     const rows = [];
     for (const [figure, exact] of Object.entries(await runExperiment(experiment, load))) {
       const value = Number(exact.toPrecision(4));

@@ -87,6 +87,8 @@ export async function createClonedBucket(
   return bucket;
 }
 
+export type ThanosRelease = "thanos" | "thanos-v0.43";
+
 export interface ThanosServer extends ServerProcess {
   readonly url: string;
   readonly grpcAddress: string;
@@ -98,7 +100,8 @@ export interface ThanosServer extends ServerProcess {
 export async function startThanos(
   workspace: LabWorkspace,
   component: "receive" | "store" | "query" | "query-frontend" | "compact",
-  flags: readonly string[]
+  flags: readonly string[],
+  release: ThanosRelease = "thanos"
 ): Promise<ThanosServer> {
   const port = await reserveFreePort();
   const url = `http://127.0.0.1:${port}`;
@@ -112,7 +115,7 @@ export async function startThanos(
       `--receive.capnproto-address=127.0.0.1:${await reserveFreePort()}`
     );
 
-  const program = await buildGoProgram("thanos");
+  const program = await buildGoProgram(release);
   const server = await startServer(workspace, program, args, `${url}/-/ready`, {name: `${component}-${port}`});
   return Object.assign(server, {url, grpcAddress, writeUrl: `http://${writeAddress}`});
 }
