@@ -14,6 +14,9 @@
   flavor: eks
   flavors: {machine-pools: eks-machinepool, pool-machines: eks-machinepool, managed-pools: eks-managedmachinepool}
   asks: [AWS_NODE_MACHINE_TYPE, AWS_REGION, AWS_SSH_KEY_NAME]
+  flavorChanges:
+    eks-managedmachinepool: # this template names no instance type, so EKS would use t3.medium
+      - {kind: AWSManagedMachinePool, fields: {spec: {instanceType: "${AWS_NODE_MACHINE_TYPE}"}}}
   source: capa
 - id: azure
   name: AKS

@@ -14,6 +14,7 @@ const LAB_ONLY_PROGRAMS: readonly GoProgramName[] = [
   "core-v1.12",
   "cabpk-v1.12",
   "kcp-v1.12",
+  "thanos-v0.43",
   "kube-state-metrics",
   "container-metrics",
   "cluster-proxy",

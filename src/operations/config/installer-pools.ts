@@ -1,6 +1,7 @@
 // Selects the node pools that the NKP installer builds, and formats them for its scripts.
 
 import {isOmittedByNkpInstaller} from "../../lib/analyses/bom/installer-support.js";
+import {formatCount, formatList} from "../../lib/common/text/format.js";
 import {getBundledScriptOrManifest} from "../../lib/inputs/catalog/flags.js";
 import {bomTiers, getBomTierContainingRole, includesBomTier} from "../../lib/inputs/tiers/registry.js";
 import {usesThanos} from "../../lib/model/fleet/size-fleet.js";
@@ -93,6 +94,18 @@ export function listFleetControllerFlags(context: ConfigGenerationInputs): strin
   return listFleetControllerPools(context)
     .filter(({region}) => coversRegion(region, context.plan))
     .map((pool) => formatSizeFlags(pool.role === "fleet-control-plane" ? "--control-plane-" : "--worker-", pool));
+}
+
+/** Describes the fleet controller's nodes, if the directory has such a cluster and no script gives it those sizes. */
+export function describeManualFleetController(context: ConfigGenerationInputs): string {
+  if (listFleetControllerFlags(context).length) return "";
+  const pools = listFleetControllerPools(context).filter(({region}) => coversRegion(region, context.plan));
+  return formatList(
+    pools.map(({role, count, instanceType, vcpu, memoryGiB, rootDisk}) => {
+      const nodes = formatCount(count, role === "fleet-control-plane" ? "control plane nodes" : "workers");
+      return `${nodes} (${instanceType ?? `${vcpu} vCPU, ${memoryGiB} GiB RAM`}, ${rootDisk.sizeGiB} GiB disk)`;
+    })
+  );
 }
 
 function formatSizeFlags(prefix: string, {count, vcpu, memoryGiB, rootDisk}: NodePool): string {

@@ -456,6 +456,8 @@ export const controlPlaneProviderSchema = z.strictObject({
   asks: z.array(textCellSchema).default([]),
   poolMachines: textCellSchema.default("$workers"),
   changes: templateChangesSchema,
+  /** The further changes that one flavor needs. */
+  flavorChanges: z.record(z.string(), templateChangesSchema).default({}),
   gate: textCellSchema.optional(),
   source: textCellSchema
 });

@@ -6,6 +6,7 @@ import {listWorkloadClusterSizes} from "../../../src/operations/config/clusters/
 import {generateClusterTemplates} from "../../../src/operations/config/clusters/templates.js";
 import {generateConfigFiles} from "../../../src/operations/config/files.js";
 import {everyCase, fleetContextFor, knownProviders} from "../../support/fleet-context.js";
+import {pricedContextFor} from "../../support/priced-context.js";
 import {tries} from "../../support/tries.js";
 
 const VARIABLE_PATTERN = /\$\{([A-Z_]+)\}/g;
@@ -157,6 +158,23 @@ describe("generated files for hosted control planes", () => {
     const mixed = generateFiles({classes, provider: "openstack", hostedControlPlanes: "hypershift"});
     expect(mixed.get("variables.sh")).toContain('sizes=("own 3 2")');
     expect(mixed.get("README.md")).toContain("--node-pool-replicas 7 ");
+  });
+
+  test("give an EKS managed node group the instance type that the user enters", () => {
+    const files = generateFiles({...hosted, provider: "aws", workersIn: "managed-pools"});
+    expect(files.get("cluster.sh")).toContain("overlay clusters/eks-managedmachinepool");
+    expect(files.get("clusters/eks-managedmachinepool/kustomization.yaml")).toMatch(
+      /kind: AWSManagedMachinePool.*instanceType: "?\$\{AWS_NODE_MACHINE_TYPE\}/s
+    );
+  });
+
+  test("say which nodes the fleet controller needs if no script creates it", () => {
+    const getReadme = (fleetController: boolean) =>
+      generateConfigFiles(pricedContextFor({clusters: 900, platform: "argo-cd", fleetController})).find(
+        ({path}) => path === "README.md"
+      )?.text;
+    expect(getReadme(true)).toMatch(/No script creates this tier.* 3 control plane nodes \(\d+ vCPU.* and \d+ workers/);
+    expect(getReadme(false)).not.toContain("fleet controller (once");
   });
 
   test("use the provider's own template flavor for EKS, AKS and GKE", () => {

@@ -128,6 +128,8 @@ export const providerQuotaOrLimitRowSchema = createCorrectedRowSchema({
   against: emptyOrOneOf(counts),
   /** The amount of quota that one cluster, machine, vCPU, GiB or API call consumes. */
   each: nullableCellSchema(nonNegativeNumberCellSchema),
+  /** It replaces `each` in a fleet that has clusters on a managed service such as EKS. */
+  eachManaged: z.string().default("").pipe(nullableCellSchema(nonNegativeNumberCellSchema)),
   /** The amount of quota that each cluster consumes besides that of its machines. */
   perCluster: nullableCellSchema(nonNegativeNumberCellSchema),
   /** The amount of quota that every account uses before its first cluster exists. */

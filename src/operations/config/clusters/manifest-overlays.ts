@@ -43,7 +43,11 @@ export function findManagedControlPlaneOverlay(context: ConfigGenerationInputs):
 
   const sendsMetrics = provider.flavor && context.plan.scenario.centraliseMetrics;
   const labels = {kind: "Cluster", fields: {metadata: {labels: CENTRAL_METRICS_OPT_IN_LABELS}}};
-  const changes = [...provider.changes, ...(sendsMetrics ? [labels] : [])];
+  const changes = [
+    ...provider.changes,
+    ...(provider.flavorChanges[provider.flavor ?? ""] ?? []),
+    ...(sendsMetrics ? [labels] : [])
+  ];
   if (!changes.length) return undefined;
   return {
     folder: `clusters/${provider.flavor}`,

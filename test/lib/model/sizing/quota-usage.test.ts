@@ -1,5 +1,6 @@
 // Checks that a quota covers what is really created.
 
+import {sum} from "d3-array";
 import {expect, test} from "vitest";
 import {planScenario} from "../../../sizing-properties/fleets.js";
 
@@ -18,4 +19,16 @@ test.each([
   expect(quotas.find((quota) => quota.id === id)?.demand).toBe(
     600 * (3 * 4 + 22 * 8) + Number(provisioned?.totals.vcpu.plan)
   );
+});
+
+test("EKS nodes use four network interfaces each, and their root disks count toward the EBS quota", () => {
+  const fleet = {clusters: 300, machines: 3_000, provider: "aws"} as const;
+  const eks = planScenario({...fleet, controlPlaneMachines: 0, managedControlPlane: true});
+  const own = planScenario(fleet);
+  const getDemand = ({quotas}: typeof eks, id: string) => quotas.find((quota) => quota.id === `aws/${id}`)?.demand;
+  const countMachines = ({provisioned}: typeof eks) => 3_000 + sum(provisioned?.lines ?? [], ({count}) => count.plan);
+
+  expect(getDemand(own, "network-interfaces")).toBe(countMachines(own) + 7 * 301);
+  expect(getDemand(eks, "network-interfaces")).toBe(4 * countMachines(eks) + 7 * 301);
+  expect(getDemand(eks, "ebs-storage")).toBe(20 * countMachines(eks));
 });

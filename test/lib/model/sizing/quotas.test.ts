@@ -90,8 +90,10 @@ describe("the provider quota check", () => {
       "aws/elastic-ips",
       "aws/vpcs",
       "aws/nat-gateways",
+      "aws/network-interfaces",
       "aws/eks-clusters",
-      "aws/api-calls"
+      "aws/api-calls",
+      "aws/ebs-storage"
     ]);
   });
 
