@@ -170,9 +170,9 @@ describe("generated files for hosted control planes", () => {
 
   test("say which nodes the fleet controller needs if no script creates it", () => {
     const getReadme = (fleetController: boolean) =>
-      generateConfigFiles(pricedContextFor({clusters: 900, platform: "argo-cd", fleetController})).find(
-        ({path}) => path === "README.md"
-      )?.text;
+      generateConfigFiles(
+        pricedContextFor({clusters: 900, managementClusters: 2, platform: "argo-cd", fleetController})
+      ).find(({path}) => path === "README.md")?.text;
     expect(getReadme(true)).toMatch(/No script creates this tier.* 3 control plane nodes \(\d+ vCPU.* and \d+ workers/);
     expect(getReadme(false)).not.toContain("fleet controller (once");
   });
