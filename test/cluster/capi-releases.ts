@@ -1,8 +1,8 @@
 // Writes Cluster API releases to a local folder, which the real clusterctl reads instead of downloading them.
 
-import {cpSync, mkdirSync, writeFileSync} from "node:fs";
+import {mkdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
-import {parseAllDocuments, stringify} from "yaml";
+import {parse, parseAllDocuments, stringify} from "yaml";
 import {
   type LabManagementCluster,
   prepareUpstreamManifests,
@@ -54,6 +54,9 @@ export async function installRelease(
     installed,
     ...catalog.capiVersions.filter(({component}) => component === "capi").map(({patch}) => patch)
   ];
+  // The lab's release does not list the newer one, which has the same contract.
+  const metadata = parse(readFileSync(join(source, "metadata.yaml"), "utf8"));
+  metadata.releaseSeries.unshift({major: 1, minor: 15, contract: "v1beta2"});
   const releasePath = (label: string, version: string, name = "components.yaml") =>
     join(folder, "releases", label, version, name);
   const providers = capiProviders.map(({label, name, type}) => ({name, type, url: releasePath(label, installed)}));
@@ -71,7 +74,7 @@ export async function installRelease(
     for (const version of versions) {
       mkdirSync(releasePath(label, version, ""), {recursive: true});
       writeFileSync(releasePath(label, version), components.replace(/(image: \S+):\S+/, `$1:${version}`));
-      cpSync(join(source, "metadata.yaml"), releasePath(label, version, "metadata.yaml"));
+      writeFileSync(releasePath(label, version, "metadata.yaml"), stringify(metadata));
     }
     await run(`CLUSTER_TOPOLOGY=true clusterctl generate provider ${flag} ${name}:${installed} | kubectl apply -f -`);
     const namespace = kept.find(({kind}) => kind === "Namespace").metadata.name;

@@ -55,7 +55,11 @@ describe("generated kubeadm files", () => {
       [400, "v1.36"],
       [15_000, "v1.35"]
     ] as const) {
-      const folder = writeKubeadmFiles(`read-${clusters}`, {clusters, machines: clusters * 20}, {kubernetes});
+      const folder = writeKubeadmFiles(
+        `read-${clusters}`,
+        {clusters, machines: clusters * 20, platform: "cluster-api"},
+        {kubernetes}
+      );
       for (const kind of ["stacked", "external"]) {
         const validate = run(kubeadm, ["config", "validate", "--config", join(folder, `${kind}-etcd.yaml`)]);
         expect((await validate).stdout, `${kind}, ${clusters} clusters`).toBe("ok\n");

@@ -119,8 +119,8 @@ interface Deployment {
 
 /**
  * Returns a sync function that starts pending pods and reports whether every Deployment is rolled out. A pod at the
- * lab's minor version runs the real controller with the pod's arguments, except for the address and leader election,
- * which need a real pod. A pod at any other version only has its flags validated.
+ * lab's version or a later one runs the lab's controller with the pod's arguments, except for the address and leader
+ * election, which need a real pod. A pod at another minor version has its flags validated against that version.
  */
 function managerKubelet({kubernetes: {apiServer}, clusterApi}: LabManagementCluster) {
   const {api} = apiServer;
@@ -131,13 +131,16 @@ function managerKubelet({kubernetes: {apiServer}, clusterApi}: LabManagementClus
     const version = image.replace(/.*:/, "");
     const name = capiProviders.find(({label}) => label === metadata.labels["cluster.x-k8s.io/provider"])?.manager;
     if (!name) throw new Error(`${metadata.name} is no manager`);
-    if (toMinorVersion(version) === toMinorVersion(prepareGoModule("cluster-api").version)) {
+    const labVersion = prepareGoModule("cluster-api").version;
+    if (toMinorVersion(version) !== toMinorVersion(labVersion)) {
+      const unknown = args.find((word) => !isFlagSupportedInVersion(tables, name, word.replace(/=.*/, ""), version));
+      if (unknown) throw new Error(`${name} ${version}: unknown flag: ${unknown}`);
+    }
+    if (version.localeCompare(labVersion, "en", {numeric: true}) >= 0) {
       const {stop, start, ports} = clusterApi[name];
       await stop();
       return start([...args, "--leader-elect=false", `--diagnostics-address=127.0.0.1:${ports.metrics}`]);
     }
-    const unknown = args.find((word) => !isFlagSupportedInVersion(tables, name, word.replace(/=.*/, ""), version));
-    if (unknown) throw new Error(`${name} ${version}: unknown flag: ${unknown}`);
   };
   return async () => {
     for (const pod of await list<Pod>("/api/v1/pods")) {

@@ -181,7 +181,7 @@ describe("kube-scheduler", () => {
   test("leaves a pod pending if the plan says that it fits on no node", async () => {
     const {plan, placements} = await deploy({
       provider: "vsphere",
-      clusters: 1_000,
+      clusters: 1_500,
       managementClusters: 1,
       pools: ["platform=24:4x8"],
       observabilityNodes: "shared",
