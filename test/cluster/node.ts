@@ -9,7 +9,7 @@ import {parse} from "yaml";
 import type {LabManagementCluster} from "../../lab/cluster-api.js";
 import {buildGoProgram, prepareGoModule} from "../../lab/go-programs.js";
 import {waitUntil} from "../../lab/processes.js";
-import {toMinorVersion} from "../../src/lib/inputs/catalog/versions.js";
+import {isVersionAtLeast, toMinorVersion} from "../../src/lib/inputs/catalog/versions.js";
 import {isFlagSupportedInVersion} from "../../src/operations/config/flags.js";
 import {tables} from "../support/config-context.js";
 import {capiProviders} from "./capi-releases.js";
@@ -136,7 +136,7 @@ function managerKubelet({kubernetes: {apiServer}, clusterApi}: LabManagementClus
       const unknown = args.find((word) => !isFlagSupportedInVersion(tables, name, word.replace(/=.*/, ""), version));
       if (unknown) throw new Error(`${name} ${version}: unknown flag: ${unknown}`);
     }
-    if (version.localeCompare(labVersion, "en", {numeric: true}) >= 0) {
+    if (isVersionAtLeast(version, labVersion)) {
       const {stop, start, ports} = clusterApi[name];
       await stop();
       return start([...args, "--leader-elect=false", `--diagnostics-address=127.0.0.1:${ports.metrics}`]);
