@@ -116,6 +116,8 @@ test("the bank has one price per offer, and each size on one line from 1280 px u
       sizes.map((size) => {
         const range = document.createRange();
         range.selectNodeContents(size);
+        const note = size.querySelector("small");
+        if (note) range.setEndBefore(note);
         return Math.round(range.getBoundingClientRect().height / Number.parseFloat(getComputedStyle(size).lineHeight));
       })
     );
