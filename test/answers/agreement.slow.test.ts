@@ -1,5 +1,5 @@
 // Checks that every entry point, analysis and file gives one answer for a plan. Set SEED=7 to draw other plans.
-// test/site/agreement.slow.test.ts does the same in the browser.
+// test/site/agreement.deep.test.ts does the same in the browser.
 
 import {range, rollup, sum} from "d3-array";
 import {csvParse} from "d3-dsv";
