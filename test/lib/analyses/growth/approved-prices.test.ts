@@ -127,3 +127,13 @@ describe("withdrawing an approval", () => {
     expect(withdraw(approve({...first, owned}))).toMatchObject({approved: first.approved, owned});
   });
 });
+
+test("a second approval keeps the start and the TCO on screen, although the plan recorded an earlier start", () => {
+  const july = (input: ScenarioInput) => forecastGrowth(input, getCatalog(input), "2027-07-15");
+  const grown = {...approve({...servers, start: "2027-01-01"}), clusters: 400};
+  const shown = july(grown);
+  const approved = july({...grown, ...approvePlan(shown)});
+
+  expect([shown.growth.start, approved.growth.start]).toEqual(["2027-08-01", "2027-08-01"]);
+  expect(approved.money?.tco).toBeCloseTo(Number(shown.money?.tco), 0);
+});
