@@ -18,6 +18,7 @@ import {describeOrders} from "../growth/next-order.js";
 import type {OrderItem} from "../growth/orders/item.js";
 import {getOrder} from "../growth/orders/schedule.js";
 import {buildOrderSchedule, buildOrderTable, type OrderTable} from "../growth/orders/table.js";
+import {judgeRunningCluster} from "../growth/running-cluster.js";
 import {getRunway} from "../growth/runway.js";
 import {describeChangeSinceApproval} from "../growth/since-approval.js";
 import {formatPoolCapacity, hideBeyondLimits} from "../hardware/pool-rows.js";
@@ -122,10 +123,16 @@ function measureOwnedHardware(forecast: GrowthForecast): OwnedCapacities {
     if (bottleneck && clusters !== undefined && clusters >= carried && clusters <= initial.within(limitKinds).clusters)
       capacities[`hosts@${bottleneck.scope}`] = {clusters, isFixed: true};
   }
+  const isFull = ({clusters}: PoolCapacity) => clusters === 0;
+  const isRunning = Object.values(capacities).some(isFull) && judgeRunningCluster(forecast) === "not-redundant";
   return Object.fromEntries(
     Object.entries(capacities).map(([key, capacity]) => [
       key,
-      capacity.clusters === 0 ? "Too small" : formatPoolCapacity(capacity)
+      isFull(capacity)
+        ? isRunning && !key.startsWith("hosts@")
+          ? "Not N+1"
+          : "Too small"
+        : formatPoolCapacity(capacity)
     ])
   );
 }

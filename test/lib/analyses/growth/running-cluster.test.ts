@@ -1,5 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {judgeRunningCluster} from "../../../../src/lib/analyses/growth/running-cluster.js";
+import {buildOrdersForecast} from "../../../../src/lib/analyses/queries/orders.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {type OpenPlan, openPlan} from "../../../answers/user.js";
 
@@ -70,4 +71,11 @@ describe("the Overview of a running cluster", () => {
     expect(await openCluster(5).ask("keyFigures")).toMatchObject({ownedRunway: {months: 0}, runwayMonths: undefined});
     expect(await openCluster(6).ask("keyFigures")).toMatchObject({ownedRunway: undefined, runwayMonths: undefined});
   });
+});
+
+test.each([
+  [3, "Too small"],
+  [4, "Not N+1"]
+])("Orders calls a pool of %i workers %s, as the verdict does", (workers, label) => {
+  expect(Object.values(buildOrdersForecast(openCluster(workers).forecast()).capacities)).toContain(label);
 });
