@@ -901,7 +901,7 @@
     - Create 164 clusters. Use batches of 10 and 50, smallest first. This takes 12 batches and 4.28 h, including pauses.
     - Track reconcile p99 by controller and namespace, up to 984 machines.
     - Use Loki or EFK, with a retention period that fits your budget.
-    - Show the status of your 164 clusters, resource usage per controller and the 10 slowest reconciles.
+    - Show the status of your 164 clusters, resource usage and the 10 slowest reconciles.
   checks:
     - Backplane capacity exceeds the combined bandwidth of the nodes.
     - The largest management cluster requires 2,952 addresses, three per machine.

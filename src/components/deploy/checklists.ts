@@ -34,7 +34,7 @@ export function renderRolloutPlan(groups: readonly ChecklistPhase[], bomPlan: Bo
     );
   });
   const title = findDeployed(bomPlan) ? "Rollout plan for a new management cluster" : "Rollout plan";
-  return el("section", "card", el("h2", {id: "plan"}, title), dimElementWhenStale(el("div", "phases", phases)));
+  return el("section", "card", el("h2", "", title), dimElementWhenStale(el("div", "phases", phases)));
 }
 
 /** Renders a checklist as collapsible groups of steps. Each group's summary shows its title and progress. */

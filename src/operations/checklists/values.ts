@@ -63,6 +63,7 @@ function buildNamedValues(
     ifSeveral: management.clusters > 1,
     ifOwn: !scenario.managedControlPlane,
     ifManaged: scenario.managedControlPlane,
+    ifShards: management.shards > 1,
     ifFleetController: hasFleetController(plan),
     get ifReceive() {
       return listFleetMetricsSites({plan, catalog}).some(({receive}) => receive);
