@@ -8,7 +8,6 @@ import type {MessageParamValue} from "../../lib/common/text/message-template.js"
 import {getModelParameterRow, getRowById} from "../../lib/inputs/catalog/lookup.js";
 import type {Catalog, OperationsTables} from "../../lib/inputs/catalog/tables.js";
 import type {BomComponentRole} from "../../lib/inputs/catalog/vocabulary.js";
-import {getBomTierContainingRole} from "../../lib/inputs/tiers/registry.js";
 import {
   filterBomLinesByQuery,
   formatBomLineFilterQuery,
@@ -63,8 +62,6 @@ function buildNamedValues(
     ifSeveral: management.clusters > 1,
     ifOwn: !scenario.managedControlPlane,
     ifManaged: scenario.managedControlPlane,
-    ifShards: management.shards > 1,
-    ifFleetController: hasFleetController(plan),
     get ifReceive() {
       return listFleetMetricsSites({plan, catalog}).some(({receive}) => receive);
     },
@@ -79,9 +76,6 @@ function buildNamedValues(
     }
   };
 }
-
-export const hasFleetController = ({bill}: Plan): boolean =>
-  bill.some(({role}) => getBomTierContainingRole(role).id === "fleet");
 
 function expandPath(template: string, plan: Plan): string {
   const {selectedClusterId, binding, bill, scenario} = plan;
