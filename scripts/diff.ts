@@ -1,5 +1,6 @@
 // `npm run diff -- --against COMMIT` shows how the working tree moves the results of about 300 scenarios.
-// With `--exact`, it compares the JSON and CSV output byte for byte, and fails on any difference.
+// With `--exact`, it compares the JSON and CSV output byte for byte and the Excel files cell by cell,
+// and fails on any difference.
 
 import {parseArgs} from "node:util";
 import {resolveCommit} from "./checkout.js";
@@ -12,7 +13,8 @@ const FORECAST = "grow --format json";
 const exportCommands = [
   "plan --format json",
   ...["bom", "purchases", "storage", "network"].map((table) => `bom --table ${table} --format csv`),
-  ...["months", "schedule", "payments"].map((rows) => `grow --rows ${rows}`)
+  ...["months", "schedule", "payments"].map((rows) => `grow --rows ${rows}`),
+  "excel"
 ];
 
 /** Each of these takes as long as all of the exports together, so the scenarios take turns with them. */
@@ -20,6 +22,8 @@ const slowCommands = [
   "designs --format json",
   "designs --format csv",
   "layouts --format json",
+  "compare --format json",
+  "compare --format csv",
   "risk --format json --draws 100",
   "risk --rows results --draws 100",
   "grow --format json --draws 100"
