@@ -27,7 +27,6 @@ const dataFileNames: Record<Exclude<keyof DataFiles, `prices/${string}`> | "pric
   land: true,
   lists: true,
   operations: true,
-  orders: true,
   places: true,
   "prices/[book]": true,
   reference: true,

@@ -36,7 +36,7 @@ export async function runBomCommand(call: CliInvocation): Promise<PartialCommand
 
   const builders = {
     bom: () => buildBomTable(forecast, today),
-    purchases: () => buildPurchaseList(forecast, files.loadOperationsTables().orders, neededBy),
+    purchases: () => buildPurchaseList(forecast, neededBy),
     storage: () => buildStorageTable(forecast, createDiskCheck(forecast.plan, files)),
     network: () => buildNetworkTable(forecast)
   };

@@ -74,10 +74,7 @@ export interface CliEnvironment {
   readonly read: (file: string, maxBytes?: number) => string;
   /** Loads the data for `headroom config`: the known component flags and the file templates. */
   readonly loadConfigTables: () => DeploymentConfigTables;
-  readonly loadOperationsTables: () => Pick<
-    OperationsTables,
-    "alerts" | "queries" | "orders" | keyof InventoryImportLookupTables
-  >;
+  readonly loadOperationsTables: () => Pick<OperationsTables, "alerts" | "queries" | keyof InventoryImportLookupTables>;
   /** Reads the configuration files below a directory, keyed by their relative paths. */
   readonly readFolder: (directory: string) => ReadonlyMap<string, string>;
   /** Returns the text of a file below a directory, or undefined if the file does not exist. */

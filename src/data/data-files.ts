@@ -23,7 +23,6 @@ export interface DataFiles extends Record<`prices/${PriceBookId}`, PriceBook> {
   land: Topology;
   lists: InventoryImportLookupTables;
   operations: OperationsTables;
-  orders: OperationsTables["orders"];
   places: readonly Place[];
   reference: ReferenceTables;
   "scale-tiers": ReturnType<typeof buildScaleTierTable>;

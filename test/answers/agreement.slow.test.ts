@@ -8,6 +8,7 @@ import {describe, expect, test} from "vitest";
 import {type BomLine, buildBom} from "../../src/lib/analyses/bom/bom.js";
 import {approvePlan} from "../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth, type GrowthForecast} from "../../src/lib/analyses/growth/forecast.js";
+import type {OrderItem} from "../../src/lib/analyses/growth/orders/item.js";
 import {buildOrderTable} from "../../src/lib/analyses/growth/orders/table.js";
 import {getBomRunway} from "../../src/lib/analyses/growth/runway.js";
 import {priceBookIds} from "../../src/lib/inputs/catalog/price-books.js";
@@ -22,12 +23,11 @@ import {hasOwnedPools} from "../../src/lib/model/plan/existing-design.js";
 import {getPurchasedServerCount} from "../../src/lib/model/plan/hardware.js";
 import type {Plan} from "../../src/lib/model/plan/plan.js";
 import {runsOnKnownHosts} from "../../src/lib/model/plan/stock.js";
-import type {PurchaseOrderRow} from "../../src/lib/outputs/order-row.js";
 import {buildQuoteRequestRows} from "../../src/lib/outputs/quote-request.js";
 import * as library from "../../src/library.js";
 import {getCatalog, realisticFleet, toScenario} from "../sizing-properties/fleets.js";
 import {commandLine, commandOutput} from "../support/cli-files.js";
-import {operations, catalog as tables} from "../support/library.js";
+import {catalog as tables} from "../support/library.js";
 import {scenarioPresets} from "../support/presets.js";
 import {withServices} from "../support/scenarios.js";
 import {sampleCases, tries} from "../support/tries.js";
@@ -233,13 +233,13 @@ describe.each(bomCases)("the views of a %s plan: %j", (_kind, _fleet, getInput) 
   });
 
   test("the quote asks for what Orders buys now", () => {
-    const quoted = buildQuoteRequestRows(ahead, operations.orders).filter(({list}) => list === "order");
+    const quoted = buildQuoteRequestRows(ahead).filter(({quantity, approval}) => quantity && !approval);
     const due = ahead.orders.filter(({month, quantity}) => month === 0 && quantity > 0);
-    const countQuoted = (isItem: (row: PurchaseOrderRow) => boolean) =>
+    const countQuoted = (isItem: (row: Partial<OrderItem>) => boolean) =>
       sum(quoted.filter(isItem), (row) => row.quantity);
     const countDue = (...kinds: string[]) => sum(due, ({kind, quantity}) => (kinds.includes(kind) ? quantity : 0));
 
-    expect(countQuoted(({item}) => item === "Server" || item === "Host")).toBe(countDue("server"));
+    expect(countQuoted(({name}) => name === "Server" || name === "Host")).toBe(countDue("server"));
     // VMs on new servers are not bought.
     const machines = countDue("instance", "node") + (shown.ordered.scenario.hosts === "new" ? 0 : countDue("vm"));
     expect(countQuoted(({unit}) => unit === "machines")).toBe(machines);

@@ -7,7 +7,6 @@ import type {Plan} from "../../src/lib/model/plan/plan.js";
 import {buildBomTable} from "../../src/lib/outputs/tables/bom.js";
 import {buildPurchaseList} from "../../src/lib/outputs/tables/purchases.js";
 import {formatTableCsv, type ReadableTable} from "../../src/lib/outputs/tables/table.js";
-import {operations} from "./library.js";
 
 export const readTableCsv = (table: ReadableTable): DSVRowArray => csvParse(formatTableCsv(table).slice(1));
 
@@ -16,4 +15,4 @@ export const readBomCsv = (plan: Plan): DSVRowArray =>
   readTableCsv(buildBomTable({bomPlan: withoutOrder(plan)}, "2027-01-01"));
 
 export const readPurchaseCsv = (forecast: GrowthForecast, neededBy?: string): DSVRowArray =>
-  readTableCsv(buildPurchaseList(forecast, operations.orders, neededBy));
+  readTableCsv(buildPurchaseList(forecast, neededBy));

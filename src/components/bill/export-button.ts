@@ -5,7 +5,6 @@ import type {BomPlan} from "../../lib/model/plan/bom-plan.js";
 import {formatTableCsv} from "../../lib/outputs/tables/table.js";
 import {createPlanDownloadButton} from "../download.js";
 import {computeMonthlyGrowthForecastSync} from "../limits/forecast.js";
-import {loadPurchaseOrderDescriptions} from "../order-texts.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {ask} from "../workers/ask.js";
 
@@ -22,11 +21,8 @@ export function createBomExportButton(): HTMLElement {
 
 export function createPurchaseListButton(): HTMLElement {
   const build = async (bomPlan: BomPlan, catalog: Catalog) => {
-    const [{buildPurchaseList}, texts] = await Promise.all([
-      import("../../lib/outputs/tables/purchases.js"),
-      loadPurchaseOrderDescriptions()
-    ]);
-    return formatTableCsv(buildPurchaseList(computeMonthlyGrowthForecastSync(bomPlan, catalog), texts));
+    const {buildPurchaseList} = await import("../../lib/outputs/tables/purchases.js");
+    return formatTableCsv(buildPurchaseList(computeMonthlyGrowthForecastSync(bomPlan, catalog)));
   };
   return createPlanDownloadButton("Purchase list (CSV)", "purchase-list", "csv", build);
 }

@@ -2,14 +2,10 @@
 
 import {createPlanDownloadButton} from "../download.js";
 import {computeMonthlyGrowthForecastSync} from "../limits/forecast.js";
-import {loadPurchaseOrderDescriptions} from "../order-texts.js";
 
 export function createQuoteDownloadButton(title: string): HTMLElement {
   return createPlanDownloadButton(title, "quote", "xlsx", async (plan, catalog) => {
-    const [{buildQuoteRequestExcelFile}, texts] = await Promise.all([
-      import("../../lib/outputs/excel-files.js"),
-      loadPurchaseOrderDescriptions()
-    ]);
-    return buildQuoteRequestExcelFile(computeMonthlyGrowthForecastSync(plan, catalog), texts);
+    const {buildQuoteRequestExcelFile} = await import("../../lib/outputs/excel-files.js");
+    return buildQuoteRequestExcelFile(computeMonthlyGrowthForecastSync(plan, catalog));
   });
 }

@@ -11,6 +11,7 @@ import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {buildOrderBom} from "../analyses/growth/order-bom.js";
 import {getFirstOrder} from "../analyses/growth/orders/pending.js";
 import {buildOrderSchedule} from "../analyses/growth/orders/table.js";
+import {renderItemText} from "../analyses/growth/orders/texts.js";
 import {type Currency, getDisplayCurrency} from "../common/text/currency.js";
 import type {CsvCell} from "../common/text/format.js";
 import {listOmittedCostNames} from "../model/cost/cost.js";
@@ -24,7 +25,6 @@ import {
   buildInstallerColumn,
   buildShortfallColumn
 } from "./bom.js";
-import {type OrderTexts, renderItemText} from "./order-row.js";
 import {definePurchaseSheet, getPurchasesTitle, listDueCells} from "./purchases.js";
 import {buildQuoteRequestRows, defineQuoteSheet} from "./quote-request.js";
 import {defineScheduleSheet} from "./schedule.js";
@@ -202,19 +202,19 @@ function buildAssumptionRows(bomPlan: BomPlan, forecast: GrowthForecast, permali
 }
 
 /** Builds a request for quote, as an Excel file in which a vendor enters prices. It reveals no expected price or budget. */
-export function buildQuoteRequestExcelFile(forecast: GrowthForecast, texts: OrderTexts): Promise<Blob> {
+export function buildQuoteRequestExcelFile(forecast: GrowthForecast): Promise<Blob> {
   const {cost, scenario} = forecast.bomPlan.ordered;
   const currency = getDisplayCurrency(scenario);
-  const terms = renderItemText(texts, "quote/terms", {
+  const terms = renderItemText(forecast.catalog, "quote/terms", {
     currency: currency.code,
     buysServers: Boolean(cost?.hosts.length)
   });
-  const rows = buildQuoteRequestRows(forecast, texts);
+  const rows = buildQuoteRequestRows(forecast);
   const data: Row[] = [
     ...buildExcelRows(defineQuoteSheet(rows, currency), rows),
     [],
     [
-      {value: terms.item, fontWeight: "bold", alignVertical: "top"},
+      {value: terms.name, fontWeight: "bold", alignVertical: "top"},
       {value: terms.specification, wrap: true}
     ]
   ];

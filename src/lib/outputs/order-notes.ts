@@ -2,41 +2,37 @@
 
 import {countPrerequisite, listPrerequisites} from "../analyses/bom/prerequisites.js";
 import {describeVmManagerSize, listUnpricedRegionalVmManagers} from "../analyses/bom/vm-managers.js";
+import type {OrderItem} from "../analyses/growth/orders/item.js";
+import {type ItemText, renderItemText} from "../analyses/growth/orders/texts.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
 import type {Plan} from "../model/plan/plan.js";
 import {listUnusedPriceWarnings} from "../notices/plan-notices.js";
 import {listBlockers} from "../notices/problems.js";
-import {type OrderTexts, type PurchaseOrderRow, renderItemText} from "./order-row.js";
 
 /** Lists the reasons why the plan cannot be built. */
-export const listBuildWarnings = (plan: Plan, texts: OrderTexts): PurchaseOrderRow[] =>
-  listBlockers(plan).map(({reason}) => ({
-    list: "note",
-    ...renderItemText(texts, "list/infeasible", {reason}),
-    place: ""
-  }));
+export const listBuildWarnings = (plan: Plan, catalog: Catalog): ItemText[] =>
+  listBlockers(plan).map(({reason}) => renderItemText(catalog, "list/infeasible", {reason}));
 
 /** Lists the warnings that a list with prices starts with. */
-export function listOrderWarnings(plan: Plan, texts: OrderTexts): PurchaseOrderRow[] {
-  const prices = listUnusedPriceWarnings(plan).map(
-    ({message}): PurchaseOrderRow => ({
-      list: "note",
-      ...renderItemText(texts, "list/unused-prices", {message}),
-      place: ""
-    })
-  );
-  return [...prices, ...listBuildWarnings(plan, texts)];
-}
+export const listOrderWarnings = (plan: Plan, catalog: Catalog): ItemText[] => [
+  ...listUnusedPriceWarnings(plan).map(({message}) => renderItemText(catalog, "list/unused-prices", {message})),
+  ...listBuildWarnings(plan, catalog)
+];
 
 /** Lists what the management clusters require but the plan does not price, such as vCenter or a backup location. */
-export function listPrerequisiteRows(plan: Plan, texts: OrderTexts): PurchaseOrderRow[] {
+export function listPrerequisiteRows(
+  plan: Plan,
+  catalog: Catalog
+): (ItemText & Pick<OrderItem, "quantity" | "region">)[] {
   const managers = listUnpricedRegionalVmManagers(plan).map((group) => ({
-    ...renderItemText(texts, "list/prerequisite", {name: group.name, details: describeVmManagerSize(group)}),
+    ...renderItemText(catalog, "list/prerequisite", {name: group.name, details: describeVmManagerSize(group)}),
     quantity: group.instances,
-    place: group.region
+    region: group.region
   }));
   const others = listPrerequisites(plan).map((item) => ({
-    ...renderItemText(texts, "list/prerequisite", {name: item.name, details: item.details}),
-    quantity: countPrerequisite(item)
+    ...renderItemText(catalog, "list/prerequisite", {name: item.name, details: item.details}),
+    quantity: countPrerequisite(item),
+    region: ""
   }));
-  return [...managers, ...others].map((row) => ({list: "other", ...row}));
+  return [...managers, ...others];
 }

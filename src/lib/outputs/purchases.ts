@@ -48,7 +48,7 @@ const nameDueItem = (kind: OrderItem["kind"]): string => `${kind === "server" ? 
 /** Formats the later orders that are due. The list is empty if the table of purchases has no servers. */
 export function listDueRows(
   purchases: readonly Purchase[],
-  order: FirstOrder<OrderItem> | undefined,
+  order: FirstOrder | undefined,
   currency: Currency
 ): DueRow[] {
   if (!order || !purchases.some(isHardwarePurchase)) return [];
@@ -64,11 +64,7 @@ export function listDueRows(
 }
 
 /** Formats the terminal report's section on servers and licenses. Returns "" if the plan buys neither. */
-export function formatPurchasesSection(
-  purchases: readonly Purchase[],
-  currency: Currency,
-  order?: FirstOrder<OrderItem>
-): string {
+export function formatPurchasesSection(purchases: readonly Purchase[], currency: Currency, order?: FirstOrder): string {
   const hasOwned = hasOwnedPurchases(purchases);
   const rows = purchases.map((purchase) => [
     purchase.name,
@@ -160,7 +156,7 @@ export function definePurchaseSheet(
  * Lists the later orders that are due and their total, as cells under the headings of `definePurchaseSheet()`. They follow
  * the sheet's total, because the upfront cost does not include them.
  */
-export function listDueCells({due}: FirstOrder<OrderItem>, {code, rate}: Currency): Record<string, CsvCell>[] {
+export function listDueCells({due}: FirstOrder, {code, rate}: Currency): Record<string, CsvCell>[] {
   if (!due.length) return [];
 
   const upfrontHeading = `Upfront (${code})`;

@@ -1,45 +1,32 @@
 // Builds a request for quote: everything in the first order that a vendor sells, without expected prices.
 
 import {groups, max, sum} from "d3-array";
-import {listPurchases} from "../analyses/bom/purchases.js";
+import {getBomTierNameForRole} from "../analyses/bom/bom.js";
 import {describeVmManagerSize} from "../analyses/bom/vm-managers.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
+import {formatScheduleRegion, listByVm, type OrderItem} from "../analyses/growth/orders/item.js";
+import {itemizeApprovedOrders, itemizeOrder} from "../analyses/growth/orders/itemize.js";
 import {listPendingOrders} from "../analyses/growth/orders/pending.js";
-import type {ColumnDefinitions} from "../common/text/columns.js";
+import {type ItemText, renderItemText} from "../analyses/growth/orders/texts.js";
 import type {Currency} from "../common/text/currency.js";
 import {pricesVmManagers} from "../inputs/scenario/vm-managers.js";
-import {buildFirstOrderRows} from "./order-items.js";
 import {listBuildWarnings} from "./order-notes.js";
-import {type OrderTexts, type PurchaseOrderRow, renderItemText} from "./order-row.js";
 import {approvalColumns} from "./schedule.js";
 import type {SpreadsheetTableDefinition} from "./sheet.js";
+
+/** An item, or a warning, which has only texts. */
+type QuoteRow = ItemText & Partial<OrderItem>;
 
 /**
  * Lists the items that are approved or to order now. Most companies already have licenses for their workload clusters
  * and a Prism Central or vCenter, so those are listed only if the user priced or added them.
  */
-export function buildQuoteRequestRows(forecast: GrowthForecast, texts: OrderTexts): PurchaseOrderRow[] {
+export function buildQuoteRequestRows(forecast: GrowthForecast): QuoteRow[] {
   const {bomPlan: plan, catalog} = forecast;
   const {scenario, vmManagers = []} = plan.ordered;
-  const unwanted = listPurchases(plan.ordered, catalog).flatMap(({kind, unitPrice, name}) =>
-    kind === "workload-license" && unitPrice === undefined ? name : []
+  const items = listByVm([...itemizeApprovedOrders(forecast), ...itemizeOrder(forecast, 0)]).filter(
+    ({kind, yearlyUnitPrice}) => kind !== "one-time" && (kind !== "workload-license" || yearlyUnitPrice !== undefined)
   );
-  const items = buildFirstOrderRows(forecast, texts)
-    .filter(({list, item}) => list !== "other" && !unwanted.some((name) => item.startsWith(name)))
-    .map(
-      ({
-        unitPrice,
-        month,
-        unitUpfront,
-        upfront,
-        approvedUpfront,
-        unitEachMonth,
-        eachMonth,
-        addedMonthly,
-        license,
-        ...row
-      }) => row
-    );
   const {orderBy = "", neededBy = ""} = items[0] ?? {};
 
   // Existing hardware is already managed.
@@ -47,8 +34,8 @@ export function buildQuoteRequestRows(forecast: GrowthForecast, texts: OrderText
   const unmanaged = (pricesVmManagers(scenario) ? vmManagers : []).filter(
     ({region}) => !installed.some(({product}) => product.region === region)
   );
-  const managers = groups(unmanaged, ({region}) => region, describeVmManagerSize).flatMap(([place, sizes]) =>
-    sizes.map(([size, identical]): PurchaseOrderRow => {
+  const managers = groups(unmanaged, ({region}) => region, describeVmManagerSize).flatMap(([region, sizes]) =>
+    sizes.map(([size, identical]): QuoteRow => {
       const quantity = sum(identical, ({instances}) => instances);
       const params = {
         name: identical[0]?.name,
@@ -56,25 +43,14 @@ export function buildQuoteRequestRows(forecast: GrowthForecast, texts: OrderText
         vms: Math.ceil(max(identical, ({demand}) => demand) ?? 0),
         hasSeveral: quantity > 1
       };
-      return {list: "order", ...renderItemText(texts, "quote/vm-manager", params), quantity, place, orderBy, neededBy};
+      return {...renderItemText(catalog, "quote/vm-manager", params), quantity, region, orderBy, neededBy};
     })
   );
-  return [...listBuildWarnings(plan.ordered, texts), ...items, ...managers];
+  return [...listBuildWarnings(plan.ordered, catalog), ...items, ...managers];
 }
 
-const propertyColumns = (
-  keys: Readonly<Record<string, Exclude<keyof PurchaseOrderRow, "approval" | "license">>>
-): ColumnDefinitions<PurchaseOrderRow> =>
-  Object.fromEntries(Object.entries(keys).map(([name, key]) => [name, (row: PurchaseOrderRow) => row[key]]));
-
-const itemColumns = {Item: "item", Specification: "specification", Quantity: "quantity", Unit: "unit"} as const;
-const tierAndLatency = {Tier: "tier", "Max. p99 write latency (ms)": "latencyMs"} as const;
-
 /** Defines the sheet of a request for quote. Its totals are formulas, so they update as the vendor enters prices. */
-export function defineQuoteSheet(
-  rows: readonly PurchaseOrderRow[],
-  {code}: Currency
-): SpreadsheetTableDefinition<PurchaseOrderRow> {
+export function defineQuoteSheet(rows: readonly QuoteRow[], {code}: Currency): SpreadsheetTableDefinition<QuoteRow> {
   const unitUpfront = `Unit price, upfront (${code})`;
   const upfront = `Upfront (${code})`;
   const unitMonthly = `Unit price, monthly (${code})`;
@@ -82,12 +58,19 @@ export function defineQuoteSheet(
 
   return {
     columns: {
-      ...propertyColumns(itemColumns),
+      Item: ({name}) => name,
+      Specification: ({specification, requirements = specification}) => requirements,
+      Quantity: ({quantity}) => quantity,
+      Unit: ({unit}) => unit,
       [unitUpfront]: () => undefined,
       [upfront]: ({unit}) => unit && 0,
       [unitMonthly]: () => undefined,
       [monthly]: ({unit}) => unit && 0,
-      ...propertyColumns({Location: "place", "Order by": "orderBy", "Needed by": "neededBy", ...tierAndLatency}),
+      Location: ({region = "", cloudRegion = region}) => formatScheduleRegion({region, cloudRegion}),
+      "Order by": ({orderBy}) => orderBy,
+      "Needed by": ({neededBy}) => neededBy,
+      Tier: ({role}) => role && getBomTierNameForRole(role),
+      "Max. p99 write latency (ms)": ({latencyMs}) => latencyMs,
       ...(rows.some(({approval}) => approval) && approvalColumns)
     },
     numberFormats: {

@@ -8,6 +8,8 @@ import {approvePlan} from "../../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth} from "../../../src/lib/analyses/growth/forecast.js";
 import {describeOrders} from "../../../src/lib/analyses/growth/next-order.js";
 import {sumQuantity} from "../../../src/lib/analyses/growth/orders/describe.js";
+import type {OrderItem} from "../../../src/lib/analyses/growth/orders/item.js";
+import {itemizeOrder} from "../../../src/lib/analyses/growth/orders/itemize.js";
 import {getOrder} from "../../../src/lib/analyses/growth/orders/schedule.js";
 import {buildOrderSchedule, buildOrderTable} from "../../../src/lib/analyses/growth/orders/table.js";
 import {describeChangeSinceApproval} from "../../../src/lib/analyses/growth/since-approval.js";
@@ -17,15 +19,11 @@ import type {Approval} from "../../../src/lib/inputs/scenario/approval.js";
 import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
 import {validateScenario} from "../../../src/lib/inputs/scenario/file.js";
 import {applyLegacyDefaults} from "../../../src/lib/inputs/scenario/legacy-defaults.js";
-import {buildFirstOrderRows} from "../../../src/lib/outputs/order-items.js";
-import type {PurchaseOrderRow} from "../../../src/lib/outputs/order-row.js";
 import {buildQuoteRequestRows} from "../../../src/lib/outputs/quote-request.js";
 import {formatScheduleCsv} from "../../../src/lib/outputs/schedule.js";
 import {getCatalog} from "../../sizing-properties/fleets.js";
-import {cliFiles} from "../../support/cli-files.js";
 import {readPurchaseCsv} from "../../support/tables.js";
 
-const texts = cliFiles().loadOperationsTables().orders;
 const forecast = (input: ScenarioInput, today = "2026-12-29") => forecastGrowth(input, getCatalog(input), today);
 const approve = (input: ScenarioInput, today?: string): ScenarioInput =>
   validateScenario(JSON.parse(JSON.stringify({...input, ...approvePlan(forecast(input, today))})));
@@ -35,7 +33,7 @@ function listFiles(input: ScenarioInput, today?: string) {
   return {
     result,
     order: readPurchaseCsv(result),
-    quote: buildQuoteRequestRows(result, texts),
+    quote: buildQuoteRequestRows(result),
     schedule: csvParse(formatScheduleCsv(buildOrderSchedule(result), USD).slice(1))
   };
 }
@@ -48,7 +46,7 @@ const readTotal = (rows: readonly Record<string, string>[], name: string) =>
     "Upfront (USD)"
   );
 const countQuoted = (input: ScenarioInput, today?: string) =>
-  sum(listFiles(input, today).quote, ({item, quantity}) => (item === "Server" ? quantity : 0));
+  sum(listFiles(input, today).quote, ({name, quantity}) => (name === "Server" ? quantity : 0));
 
 const fleet = {clusters: 450, growthPercent: 40, horizon: 14} as const;
 const servers: ScenarioInput = {...fleet, hosts: "new", server: ["32x256:7.68TB@10000"]};
@@ -66,10 +64,10 @@ describe.each<[string, ScenarioInput]>([
   const after = listFiles(approve(input));
 
   test("only marks the request for quote", () => {
-    const unmark = ({list, approval, ...row}: PurchaseOrderRow) => row;
+    const unmark = ({approval, ...row}: Partial<OrderItem>) => row;
     expect(after.quote.map(unmark)).toEqual(before.quote.map(unmark));
     expect(after.quote[0]?.approval?.date).toBe("2026-12-29");
-    expect(buildFirstOrderRows(after.result, texts).filter(({list}) => list === "order")).toEqual([]);
+    expect(itemizeOrder(after.result, 0)).toEqual([]);
   });
 
   test("counts the upfront payment once in each file", () => {
@@ -152,7 +150,7 @@ test.each(released)("approval %# from an earlier release stays in the files", (i
   expect(readTotal(order, "Total approved")).toBe(Math.round(sum(items, ({upfront}) => upfront)));
   // A vendor quotes servers, but not the VMs on them.
   const servers = items.filter(({unit}) => unit === "servers");
-  expect(countMachines(quote.filter(({approval, item}) => approval && !/support/i.test(item ?? "")))).toBe(
+  expect(countMachines(quote.filter(({approval, kind}) => approval && kind !== "support"))).toBe(
     countMachines(servers.length ? servers : items)
   );
 });

@@ -18,7 +18,6 @@ import {generateSizingOnlyConfigFiles} from "../../../src/operations/config/sizi
 import {forecast, today} from "../../sheet/plans.js";
 import {readExcelFile} from "../../support/excel.js";
 import {fleetContextFor} from "../../support/fleet-context.js";
-import {operations} from "../../support/library.js";
 import {readPurchaseCsv, readTableCsv} from "../../support/tables.js";
 import {tries} from "../../support/tries.js";
 
@@ -104,7 +103,7 @@ test("every export of a plan that cannot be built says so", async () => {
     const texts = [
       ...tables.flatMap((table) => [formatTableCsv(table), formatTableMarkdown(table)]),
       JSON.stringify(readPurchaseCsv(planned)[0]),
-      JSON.stringify(buildQuoteRequestRows(planned, operations.orders)[0]),
+      JSON.stringify(buildQuoteRequestRows(planned)[0]),
       JSON.stringify(Object.values(await openExcelFile(planned))[0])
     ];
     return texts.map((text) => /plan cannot be built.*too small/i.test(text));

@@ -1,13 +1,13 @@
 import {sum} from "d3";
 import {describe, expect, test} from "vitest";
 import {forecastGrowth} from "../../../src/lib/analyses/growth/forecast.js";
+import {listByVm, type OrderItem} from "../../../src/lib/analyses/growth/orders/item.js";
+import {itemizeOrder} from "../../../src/lib/analyses/growth/orders/itemize.js";
 import {parseScenarioQuery} from "../../../src/lib/inputs/scenario/link.js";
 import {withFleetSize} from "../../../src/lib/model/fleet/projection.js";
 import {getPlanHardwareTotals} from "../../../src/lib/model/plan/hardware.js";
 import {type Plan, plan} from "../../../src/lib/model/plan/plan.js";
-import {buildFirstOrderRows} from "../../../src/lib/outputs/order-items.js";
-import type {PurchaseOrderRow} from "../../../src/lib/outputs/order-row.js";
-import {operations, pricedCatalog} from "../../support/library.js";
+import {pricedCatalog} from "../../support/library.js";
 import {sumOrdered} from "../../support/purchases.js";
 
 const catalog = await pricedCatalog("onprem");
@@ -18,15 +18,15 @@ function buildOrder(query: string) {
   const {input, problems} = parseScenarioQuery(`?${query}&basis=demand&v=8`, catalog);
   expect(problems).toEqual([]);
   const forecast = forecastGrowth(input, catalog, "2026-12-28");
-  return {forecast, rows: buildFirstOrderRows(forecast, operations.orders)};
+  return {forecast, rows: listByVm(itemizeOrder(forecast, 0))};
 }
 
 /** Adds up the first order as its reader would, from the quantities and specifications. */
-function sumFirstOrder(rows: readonly PurchaseOrderRow[]) {
+function sumFirstOrder(rows: readonly OrderItem[]) {
   const total = (growthItem: string, perVm: RegExp) =>
-    sum(rows, ({list, item, specification = "", quantity = 0}) => {
-      if (list !== "order" || /license/.test(item ?? "")) return 0;
-      return quantity * (item === growthItem ? 1 : Number(perVm.exec(specification)?.[1]?.replace(",", "") ?? 0));
+    sum(rows, ({name, specification, quantity}) => {
+      if (/license/.test(name)) return 0;
+      return quantity * (name === growthItem ? 1 : Number(perVm.exec(specification)?.[1]?.replace(",", "") ?? 0));
     });
   return {
     vcpu: total("CPU", /(\d+) vCPU/),
@@ -57,7 +57,7 @@ describe("the first order on existing hosts", () => {
       diskGiB: sumOrdered(forecast, "diskGiB", 0)
     });
 
-    const objectTB = sum(rows, ({list, unit, quantity}) => (list === "order" && unit === "TB" ? quantity : 0));
+    const objectTB = sum(rows, ({unit, quantity}) => (unit === "TB" ? quantity : 0));
     expect(objectTB).toBeGreaterThanOrEqual(forecast.periods[0].plan.totals.objectTB.plan);
   });
 
@@ -69,7 +69,7 @@ describe("the first order on existing hosts", () => {
 
   test("adds nothing for a fleet that does not grow", () => {
     const {rows} = buildOrder("clusters=300&to=300&by=2029-01");
-    expect(rows.filter(({item}) => /^(CPU|RAM|Disk)/.test(item))).toEqual([]);
+    expect(rows.filter(({name}) => /^(CPU|RAM|Disk)/.test(name))).toEqual([]);
   });
 
   test("covers the peak during a scale-out", () => {

@@ -4,6 +4,7 @@ import {strFromU8, unzipSync} from "fflate";
 import {readSheet} from "read-excel-file/node";
 import {describe, expect, test} from "vitest";
 import {forecastGrowth, type GrowthForecast} from "../../../src/lib/analyses/growth/forecast.js";
+import {itemizeOrder} from "../../../src/lib/analyses/growth/orders/itemize.js";
 import {buildOrderSchedule} from "../../../src/lib/analyses/growth/orders/table.js";
 import {USD} from "../../../src/lib/common/text/currency.js";
 import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
@@ -11,10 +12,8 @@ import {resolvePriceBookId} from "../../../src/lib/inputs/scenario/scenario.js";
 import {addMonths} from "../../../src/lib/model/base/forecast-dates.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
 import {buildQuoteRequestExcelFile} from "../../../src/lib/outputs/excel-files.js";
-import {buildFirstOrderRows} from "../../../src/lib/outputs/order-items.js";
 import {buildQuoteRequestRows, defineQuoteSheet} from "../../../src/lib/outputs/quote-request.js";
 import {formatSheetCsv} from "../../../src/lib/outputs/sheet.js";
-import {operations} from "../../support/library.js";
 import {catalogs as books} from "../../support/priced.js";
 import {scenario, withServices} from "../../support/scenarios.js";
 import {readPurchaseCsv} from "../../support/tables.js";
@@ -27,9 +26,8 @@ const inCents = (usd: unknown) => Math.round(100 * Number(usd ?? 0)) + 0;
 
 const forecastOrder = (input: ScenarioInput, horizon = 1): GrowthForecast =>
   forecastGrowth({...input, horizon}, books[resolvePriceBookId(input)], TODAY);
-const listRows = (forecast: GrowthForecast, neededBy?: string) =>
-  buildFirstOrderRows(forecast, operations.orders, neededBy);
-const buildQuote = (forecast: GrowthForecast) => buildQuoteRequestExcelFile(forecast, operations.orders);
+const listRows = (forecast: GrowthForecast, neededBy?: string) => itemizeOrder(forecast, 0, neededBy);
+const buildQuote = (forecast: GrowthForecast) => buildQuoteRequestExcelFile(forecast);
 
 /** Rounds to cents like a spreadsheet's ROUND: to 15 significant digits first, then halves away from zero. */
 const roundToCents = (usd: number) => Math.sign(usd) * Math.round(Number(Math.abs(100 * usd).toPrecision(15))) + 0;
@@ -40,10 +38,10 @@ describe("the totals of the exported list of items to order", () => {
       fc.property(scenario, (input) => {
         const order = forecastOrder(input);
         const rows = listRows(order);
-        for (const {quantity = 0, ...row} of rows)
-          expect(
-            [row.unitPrice, row.unitUpfront, row.unitEachMonth].map((price = 0) => roundToCents(quantity * price))
-          ).toEqual([row.month, row.upfront, row.eachMonth].map(inCents));
+        for (const row of readPurchaseCsv(order).filter(({Billed}) => Billed === "Once" || Billed === "Monthly")) {
+          const read = (heading: string) => Number(Object.entries(row).find(([key]) => key.startsWith(heading))?.[1]);
+          expect(roundToCents(read("Quantity") * read("Unit price"))).toBe(inCents(read("Upfront") + read("Monthly")));
+        }
         expect(sum(rows, ({upfront}) => inCents(upfront))).toBe(inCents(order.money?.atStart));
       }),
       {numRuns: tries(60), examples: [[withServices]]}
@@ -73,10 +71,10 @@ describe("a Hetzner plan whose metrics would fit on the servers' disks", () => {
   test("has the volumes in its order", () => {
     const rows = listRows(forecastOrder({...input, growthPercent: 0}));
 
-    expect(rows.map(({item}) => item)).toContain("Volume");
+    expect(rows.map(({name}) => name)).toContain("Volume");
     // The order has 28 × ccx53, 10 × ccx43, 3 × ccx33, 3 × cpx62 and 3 load balancers, at list price. Each management
     // cluster also has 5 × 430 GiB of volumes for metrics and 4 × 150 GiB for the platform.
-    expect(sum(rows, ({month}) => month)).toBeCloseTo(
+    expect(sum(rows, ({monthly}) => monthly)).toBeCloseTo(
       17_643.02 + 3_262.58 + 492.03 + 461.93 + 26.52 + 2 * (145.12 + 40.5),
       2
     );
@@ -86,8 +84,8 @@ describe("a Hetzner plan whose metrics would fit on the servers' disks", () => {
 describe("the purchase order export", () => {
   test("labels a one-time cost as user-entered, regardless of its name", () => {
     const rows = listRows(forecastOrder({clusters: 20, oneTimeCosts: {installation: 4_000}}));
-    expect(rows.filter(({specification}) => specification === "cost that you entered")).toMatchObject([
-      {unit: "once", eachMonth: 0, upfront: 4_000, list: "other"}
+    expect(rows.filter(({specification}) => specification === "Cost that you entered")).toMatchObject([
+      {unit: "once", monthly: 0, upfront: 4_000, kind: "one-time"}
     ]);
   });
 
@@ -95,9 +93,9 @@ describe("the purchase order export", () => {
     "specifies etcd's sequential IOPS and throughput on %s",
     (provider) => {
       const rows = listRows(forecastOrder({clusters: 300, provider}));
-      expect(
-        rows.filter(({specification}) => specification?.includes("500 sequential IOPS and 100 MB/s"))
-      ).toHaveLength(1);
+      expect(rows.filter(({requirements}) => requirements?.includes("500 sequential IOPS and 100 MB/s"))).toHaveLength(
+        1
+      );
     }
   );
 
@@ -110,18 +108,17 @@ describe("the purchase order export", () => {
 
   test("lists the servers and network parts to order separately from running costs", () => {
     const rows = listRows(forecastOrder(metal));
-    const [server, ...others] = rows.filter(({list}) => list === "order");
+    const [server, ...others] = rows;
     const servers = server?.quantity ?? 0;
-    expect(server?.specification).toMatch(
+    expect(server?.requirements).toMatch(
       /^64 cores, 256 GiB RAM.*dual power supplies.*60 months of next-business-day support included/
     );
-    expect(others.map(({item, quantity, unitUpfront}) => [item, quantity, unitUpfront])).toEqual([
-      ["Hypervisor license", 64 * servers, undefined],
-      ["Network card", servers, undefined],
-      ["Switch", 2, undefined],
-      ["Network cable", 2 * servers, undefined]
+    expect(others.map(({name, quantity, priceNote}) => [name, quantity, priceNote])).toEqual([
+      ["Hypervisor license", 64 * servers, "Not priced"],
+      ["Network card", servers, "Not priced"],
+      ["Switch", 2, "Not priced"],
+      ["Network cable", 2 * servers, "Not priced"]
     ]);
-    expect(rows.filter(({list}) => list === "other")).toEqual([]);
   });
 
   test("lists a custom server with the user's specification, and its support as a separate item", () => {
@@ -132,8 +129,9 @@ describe("the purchase order export", () => {
       "onprem/support-rate": 0.1
     };
     const [server, support] = listRows(forecastOrder({...metal, prices}));
-    expect(server?.specification).toMatch(/^32 cores, 1,024 GiB RAM.*60 months of .*support, listed separately/);
-    expect(support).toMatchObject({item: "Support", list: "order", unitEachMonth: expect.closeTo(2_000 / 12, 2)});
+    expect(server?.requirements).toMatch(/^32 cores, 1,024 GiB RAM.*60 months of .*support, listed separately/);
+    expect(support?.name).toBe("Support");
+    expect(Number(support?.monthly) / Number(support?.quantity)).toBeCloseTo(2_000 / 12, 2);
   });
 
   test("orders servers three months before they are needed", () => {
@@ -165,7 +163,7 @@ describe("the purchase order export", () => {
     const order = forecastOrder({clusters: 60, ownHosts: {hosts: 2, cores: 64, memoryGiB: 512}});
     const rows = listRows(order);
     // Three etcd members require three hosts. One costs $4,000 + 64 × $85 + 512 × $35 + 3.84 × $750.
-    expect(rows.find(({item}) => item === "Host")).toMatchObject({list: "order", quantity: 1, upfront: 30_240});
+    expect(rows.find(({name}) => name === "Host")).toMatchObject({quantity: 1, upfront: 30_240});
     expect([sum(rows, ({upfront}) => upfront), order.money?.atStart]).toEqual([30_240, 30_240]);
   });
 
@@ -185,13 +183,13 @@ describe("the purchase order export", () => {
       money
     } = order;
     const rows = listRows(order);
-    const servers = rows.filter(({list, unit}) => list === "order" && unit === "servers");
+    const servers = rows.filter(({unit}) => unit === "servers");
     expect(servers).toMatchObject([
-      {item: "Server", quantity: money?.servers, upfront: money?.atStart, orderBy: TODAY}
+      {name: "Server", quantity: money?.servers, upfront: money?.atStart, orderBy: TODAY}
     ]);
     expect(money?.atStart).toBeGreaterThan(Number(cost?.upfront.plan));
     expect(sum(rows, ({upfront}) => upfront)).toBe(money?.atStart);
-    expect(rows.find(({item}) => item === "Network card")?.quantity).toBe(money?.servers);
+    expect(rows.find(({name}) => name === "Network card")?.quantity).toBe(money?.servers);
   });
 
   test("includes quantities but no prices in the request-for-quote Excel file", async () => {
@@ -214,7 +212,7 @@ describe("BOM tiers and disk latency targets in the request for quote", () => {
   const LATENCY = "Max. p99 write latency (ms)";
   const xl = forecastOrder(xlOnNkp, 36);
   const parse = (order: GrowthForecast) => {
-    const rows = buildQuoteRequestRows(order, operations.orders);
+    const rows = buildQuoteRequestRows(order);
     return csvParse(formatSheetCsv(defineQuoteSheet(rows, USD), rows).slice(1));
   };
 

@@ -12,6 +12,7 @@ import {forecastGrowth, type GrowthForecast} from "../../../src/lib/analyses/gro
 import {buildCostSummaryRows} from "../../../src/lib/analyses/growth/money.js";
 import {buildOrderBom} from "../../../src/lib/analyses/growth/order-bom.js";
 import {sumQuantity} from "../../../src/lib/analyses/growth/orders/describe.js";
+import {itemizeOrder} from "../../../src/lib/analyses/growth/orders/itemize.js";
 import {getFirstOrder} from "../../../src/lib/analyses/growth/orders/pending.js";
 import {getOrder} from "../../../src/lib/analyses/growth/orders/schedule.js";
 import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
@@ -19,12 +20,9 @@ import {HYPERVISOR_LICENSE_PRICE_ID} from "../../../src/lib/model/cost/licenses.
 import {withoutOrder} from "../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
 import {listWarnings} from "../../../src/lib/notices/plan-notices.js";
-import {buildFirstOrderRows} from "../../../src/lib/outputs/order-items.js";
 import {buildQuoteRequestRows} from "../../../src/lib/outputs/quote-request.js";
 import {getCatalog} from "../../sizing-properties/fleets.js";
-import {cliFiles} from "../../support/cli-files.js";
 
-const texts = cliFiles().loadOperationsTables().orders;
 const forecast = (input: ScenarioInput): GrowthForecast => forecastGrowth(input, getCatalog(input), "2026-12-29");
 const approve = (input: ScenarioInput): ScenarioInput => ({...input, ...approvePlan(forecast(input))});
 
@@ -53,13 +51,13 @@ function expectAgreement(input: ScenarioInput): void {
   const bom = buildOrderBom({bomPlan: withoutOrder(planned), money});
   expect(sumBomLines(bom.lines).upfront).toBeCloseTo(upfront, 1);
 
-  const rows = buildFirstOrderRows(result, texts);
+  const rows = itemizeOrder(result, 0);
   expect(sum(rows, (row) => row.upfront)).toBeCloseTo(upfront, 1);
   expect(sum(bom.lines, (line) => line.monthly)).toBeCloseTo(Number(money?.eachMonth), 1);
 
-  const quote = buildQuoteRequestRows(result, texts).filter(({approval}) => !approval);
+  const quote = buildQuoteRequestRows(result).filter(({approval}) => !approval);
   const servers = sumQuantity(order, "server");
-  expect(sum(quote, ({item, quantity}) => (item === "Server" || item === "Host" ? quantity : 0))).toBe(servers);
+  expect(sum(quote, ({name, quantity}) => (name === "Server" || name === "Host" ? quantity : 0))).toBe(servers);
   if (planned.cost?.hosts.length) {
     const purchases = listPurchases(planned, catalog, getFirstOrder(result));
     const count = (wanted: string) => sum(purchases, ({kind, quantity}) => (kind === wanted ? quantity : 0));
@@ -75,7 +73,7 @@ describe.each(Object.entries(fleets))("an approved plan with %s", (_, input) => 
     const result = forecast(approved);
     const {catalog, growth} = result;
     expectAgreement(approved);
-    expect(buildFirstOrderRows(result, texts).filter(({list}) => list === "order")).toEqual([]);
+    expect(itemizeOrder(result, 0)).toEqual([]);
     expect(describeRequestedDecision(result, false)).toMatch(
       /^Approved on .*\. No further purchase needs approval now/
     );
@@ -124,7 +122,7 @@ test("running nodes are on the BOM, and are not ordered", () => {
     {quantity: 3, existing: 3, vcpu: 8},
     {quantity: 4, existing: 4, vcpu: 16}
   ]);
-  expect(buildQuoteRequestRows(result, texts)).toEqual([]);
+  expect(buildQuoteRequestRows(result)).toEqual([]);
 });
 
 test.each<[string, ScenarioInput, ScenarioInput, RegExp]>([

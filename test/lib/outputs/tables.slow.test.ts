@@ -7,7 +7,7 @@ import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
 import {formatScenarioFile} from "../../../src/lib/inputs/scenario/file.js";
 import {buildQuoteRequestExcelFile} from "../../../src/lib/outputs/excel-files.js";
 import {openPlan} from "../../answers/user.js";
-import {cliFiles, commandOutput} from "../../support/cli-files.js";
+import {commandOutput} from "../../support/cli-files.js";
 
 const TODAY = "2026-12-31";
 
@@ -204,7 +204,7 @@ test.each(["bom", "purchases", "storage", "network"])(
 
 test("the request for quote asks for the plan's currency", async () => {
   const forecast = forecastPlan(bank);
-  const workbook = await buildQuoteRequestExcelFile(forecast, cliFiles().loadOperationsTables().orders);
+  const workbook = await buildQuoteRequestExcelFile(forecast);
   const text = (await readSheet(Buffer.from(await workbook.arrayBuffer()))).join();
   expect(text).toMatch(/Unit price, upfront \(GBP\).*Quote in GBP/);
   expect(text).not.toContain("USD");

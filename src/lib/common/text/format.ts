@@ -237,3 +237,7 @@ export function escapeDottedPathSegment(id: string): string {
 export function unescapeDottedPathSegment(segment: string): string {
   return segment.includes("%") ? segment.replaceAll("%2E", ".").replaceAll("%25", "%") : segment;
 }
+
+/** Joins notes into one cell, leaving out those that do not apply. */
+export const joinNotes = (...notes: readonly (string | false | undefined)[]): string =>
+  notes.filter(Boolean).join(". ");

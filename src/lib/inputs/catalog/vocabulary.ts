@@ -343,5 +343,8 @@ export const orderItemKinds = [
   "node",
   "management-cluster",
   "recurring",
-  "one-time"
+  "one-time",
+  "support",
+  "equipment",
+  "workload-license"
 ] as const;

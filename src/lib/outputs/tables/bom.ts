@@ -8,7 +8,7 @@ import {buildOrderBom, type CostedPlan} from "../../analyses/growth/order-bom.js
 import {locateInCloud} from "../../analyses/growth/orders/cloud-resources.js";
 import {rowToRecord} from "../../common/text/columns.js";
 import {formatUsdInCurrency} from "../../common/text/currency.js";
-import {lowerFirst} from "../../common/text/format.js";
+import {joinNotes, lowerFirst} from "../../common/text/format.js";
 import {priceBookLabels} from "../../inputs/catalog/price-books.js";
 import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {getHostRegion} from "../../model/base/host-region.js";
@@ -16,7 +16,7 @@ import {getPlanOrigin} from "../../model/plan/origin.js";
 import type {Plan} from "../../model/plan/values.js";
 import {formatSizedFleet} from "../../notices/summary.js";
 import {buildBomColumns, buildInstallerColumn} from "../bom.js";
-import {joinNotes, type ReadableTable, warnIfInfeasible} from "./table.js";
+import {type ReadableTable, warnIfInfeasible} from "./table.js";
 
 const targets = ["Min. IOPS per disk", "Max. p99 write latency (ms)"];
 

@@ -1,11 +1,14 @@
 // Builds the purchase list for procurement. Each order ends with its total, and the prerequisites come last.
 
-import {groups, max, min, sort, sum} from "d3-array";
+import {groups, max, range, sort, sum} from "d3-array";
 import {buildBom, matchWholeTotal} from "../../analyses/bom/bom.js";
 import type {GrowthForecast} from "../../analyses/growth/forecast.js";
 import type {GrowthForecastMonth} from "../../analyses/growth/forecast-month.js";
 import {locateInCloud} from "../../analyses/growth/orders/cloud-resources.js";
-import {formatScheduleRegion, type OrderItem} from "../../analyses/growth/orders/item.js";
+import {ordersVmsBySize} from "../../analyses/growth/orders/cost-rows.js";
+import {formatScheduleRegion, listByVm, type OrderItem} from "../../analyses/growth/orders/item.js";
+import {itemizeApprovedOrders, itemizeOrder} from "../../analyses/growth/orders/itemize.js";
+import {addDates} from "../../analyses/growth/orders/ledger.js";
 import {findLastCoveredMonth, isPurchase, listOrders} from "../../analyses/growth/orders/schedule.js";
 import {roundToNearestCent} from "../../analyses/growth/prepayments.js";
 import {type ColumnDefinitions, rowToRecord} from "../../common/text/columns.js";
@@ -15,18 +18,15 @@ import {
   formatUsdInCurrency,
   getDisplayCurrency
 } from "../../common/text/currency.js";
-import {formatCount, formatList, formatNumber, upperFirst} from "../../common/text/format.js";
+import {formatCount, formatList, formatNumber, joinNotes, upperFirst} from "../../common/text/format.js";
 import {priceBookLabels} from "../../inputs/catalog/price-books.js";
 import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {addMonths, formatForecastDate} from "../../model/base/forecast-dates.js";
 import {findCalendarEnd} from "../../model/fleet/calendar.js";
 import type {Plan} from "../../model/plan/values.js";
 import {formatSizedFleet} from "../../notices/summary.js";
-import {ordersVmsBySize} from "../order-costs.js";
-import {buildFirstOrderRows, buildLaterOrderRows} from "../order-items.js";
 import {listOrderWarnings, listPrerequisiteRows} from "../order-notes.js";
-import {type OrderTexts, type PurchaseOrderRow, roundToFewestDecimals} from "../order-row.js";
-import {joinNotes, type ReadableTable} from "./table.js";
+import type {ReadableTable} from "./table.js";
 
 /** An item or a total. Amounts are in the plan's currency. */
 interface ListRow
@@ -43,27 +43,29 @@ interface ListRow
  *
  * @param neededBy The ISO date on which the first order must arrive. Defaults to that of the order schedule.
  */
-export function buildPurchaseList(forecast: GrowthForecast, texts: OrderTexts, neededBy?: string): ReadableTable {
-  const {scenario} = forecast.plan;
+export function buildPurchaseList(forecast: GrowthForecast, neededBy?: string): ReadableTable {
+  const {plan, catalog} = forecast;
+  const {scenario} = plan;
   const currency = getDisplayCurrency(scenario);
   // Without its VMs, an order on existing hosts lists the capacity to reserve for them. A chargeback is paid per VM.
   const listsVms = ordersVmsBySize(scenario) || Boolean(forecast.money?.hasChargeback);
   const isListed = ({kind}: OrderItem) => kind !== "vm" || listsVms;
-  const rows = buildFirstOrderRows(forecast, texts, neededBy, isListed).filter(isOrdered);
-  const approved = rows.flatMap((row) => (row.approval ? {...row, upfront: row.approvedUpfront ?? 0} : []));
-  const current = [...rows.filter(({approval}) => !approval), ...listUnpricedPools(forecast.plan)];
+  const select = (items: readonly OrderItem[]) => (listsVms ? listByVm(items) : items.filter(isListed));
+  const approved = select(itemizeApprovedOrders(forecast));
+  const first = select(itemizeOrder(forecast, 0, neededBy));
+  const current = [...first, ...listUnpricedPools(forecast, first)];
 
-  const hasHardware = rows.some(({license, list}) => !license && list !== "other");
+  const hasHardware = [...approved, ...first].some((item) => !isLicense(item) && item.kind !== "one-time");
   const next = listOrders(forecast)
     .map((order) => ({...order, items: order.items.filter(isListed)}))
     .filter(({month, items}) => month > 0 && items.some((item) => item.upfront > 0 || isPurchase(item, forecast)))
     .filter(({isDue}, index) => isDue || (index === 0 && !hasHardware));
-  const later = next.flatMap((order) => buildLaterOrderRows(order, forecast, texts).filter(isOrdered));
+  const later = next.flatMap(({month}) => select(itemizeOrder(forecast, month)));
   const isNextDue = next.some(({deadline}) => deadline <= forecast.growth.today);
 
   const approvalDate = max(approved, ({approval}) => approval?.date);
   const monthly = describeMonthlyCost(forecast, currency);
-  const list = (name: string, items: readonly PurchaseOrderRow[], sizedFor: string, note = "") =>
+  const list = (name: string, items: readonly OrderItem[], sizedFor: string, note = "") =>
     items.length ? listOrder(name, items, note, forecast, currency).map((row) => ({...row, sizedFor})) : [];
   const sizedFor = describeCoveredFleet(forecast, 0);
   const totalName = isNextDue
@@ -72,11 +74,7 @@ export function buildPurchaseList(forecast: GrowthForecast, texts: OrderTexts, n
       ? "Total to order now"
       : "Total";
   const listed: ListRow[] = [
-    ...listOrderWarnings(forecast.plan, texts).map(({place, item, specification}) => ({
-      region: place,
-      item,
-      notes: specification
-    })),
+    ...listOrderWarnings(plan, catalog).map(({name, specification}) => ({item: name, notes: specification})),
     ...list(
       "Total approved",
       approved,
@@ -92,9 +90,9 @@ export function buildPurchaseList(forecast: GrowthForecast, texts: OrderTexts, n
       later,
       describeCoveredFleet(forecast, next.at(-1)?.month ?? 0)
     ),
-    ...listPrerequisiteRows(forecast.plan, texts).map(({place, item, specification = "", quantity, unit}) => ({
-      region: place ?? "All",
-      item,
+    ...listPrerequisiteRows(plan, catalog).map(({region, name, specification, quantity, unit}) => ({
+      region: region || "All",
+      item: name,
       specification: upperFirst(specification),
       quantity,
       unit,
@@ -151,59 +149,58 @@ const defineColumns = ({code}: Currency): ColumnDefinitions<ListRow> => ({
   Notes: (row) => row.notes
 });
 
-/** Nobody orders the user's one-time costs, but they are part of the upfront payment. */
-const isOrdered = ({list, upfront, approvedUpfront}: PurchaseOrderRow): boolean =>
-  list !== "other" || Boolean(upfront || approvedUpfront);
+const isLicense = ({kind}: OrderItem): boolean => kind === "license" || kind === "workload-license";
+
+const isUnpriced = ({priceNote}: OrderItem): boolean => priceNote === "Not priced";
 
 /** Lists the node pools for which the price book has no machine, and which the ledger therefore lacks. */
-function listUnpricedPools(plan: Plan): PurchaseOrderRow[] {
+function listUnpricedPools({plan, growth}: GrowthForecast, [other]: readonly OrderItem[]): OrderItem[] {
   const unpriced = buildBom(plan).lines.flatMap(({id, isUnpriced}) => (isUnpriced ? id : []));
   return plan.bill
     .filter(({id}) => unpriced.includes(id))
     .map(({component, region, nodes, vcpu, memoryGiB}) => ({
-      list: "order",
-      item: component,
-      specification: `${formatNumber(vcpu.plan)} vCPU, ${formatNumber(memoryGiB.plan)} GiB RAM`,
-      quantity: nodes.plan,
-      unit: "machines",
-      place: formatScheduleRegion(locateInCloud(region, plan))
+      ...addDates(
+        {
+          kind: "node",
+          name: component,
+          specification: `${formatNumber(vcpu.plan)} vCPU, ${formatNumber(memoryGiB.plan)} GiB RAM`,
+          quantity: nodes.plan,
+          unit: "machines",
+          ...locateInCloud(region, plan),
+          total: undefined,
+          upfront: 0,
+          monthly: 0,
+          priceNote: "Not priced"
+        },
+        0,
+        growth
+      ),
+      ...(other && {orderBy: other.orderBy, neededBy: other.neededBy})
     }));
 }
-
-/** Returns whether a row is a disk without a charge, such as an instance's local disk. */
-const isFreeDisk = ({category, eachMonth, upfront}: PurchaseOrderRow): boolean =>
-  category === "block" && eachMonth === 0 && !upfront;
-
-/** Returns whether a row needs no payment of its own. */
-const isCovered = (row: PurchaseOrderRow): boolean =>
-  Boolean(row.isReserved || row.isPaidWithInstances || row.license?.includedWith) || isFreeDisk(row);
-
-const isUnpriced = (row: PurchaseOrderRow): boolean =>
-  !isCovered(row) && !row.upfront && (row.license?.unitPrice ?? row.eachMonth ?? row.addedMonthly) === undefined;
 
 /** Lists the items of one order by region, followed by their total. */
 function listOrder(
   name: string,
-  items: readonly PurchaseOrderRow[],
+  items: readonly OrderItem[],
   note: string,
-  {plan, growth}: GrowthForecast,
+  {plan}: GrowthForecast,
   currency: Currency
 ): ListRow[] {
-  const places = plan.scenario.regions.map((region) => formatScheduleRegion(locateInCloud(region.name, plan)));
-  const sorted = sort(items, ({place = ""}) => (places.includes(place) ? places.indexOf(place) : places.length));
+  const regions = plan.scenario.regions.map(({name}) => name);
+  const sorted = sort(items, ({region}) => (regions.includes(region) ? regions.indexOf(region) : regions.length));
   const upfrontCents = matchWholeTotal(
     sorted.map((row) => convertUpfrontToCents(row, currency)),
     currency.rate * sum(sorted, ({upfront}) => upfront)
   );
-  const deadline = min(items, ({orderBy}) => orderBy) ?? growth.start;
   const rows = sorted.map((row, index) => ({
-    region: row.place || "All",
-    item: nameItem(row, plan.scenario.regions[places.indexOf(row.place ?? "")]?.name, plan),
-    specification: upperFirst(row.summary || row.specification || ""),
+    region: formatScheduleRegion(row) || "All",
+    item: nameItem(row, plan),
+    specification: upperFirst(row.specification),
     quantity: row.quantity,
     unit: row.unit,
     ...priceItem(row, (upfrontCents[index] ?? 0) / 100, currency),
-    orderBy: row.orderBy ?? deadline,
+    orderBy: row.orderBy,
     notes: describeItem(row, currency)
   }));
 
@@ -217,37 +214,38 @@ function listOrder(
 }
 
 /** Names an item. An instance type gets its cloud's name, so that the list says whom to order from. */
-function nameItem({item, category}: PurchaseOrderRow, region: string | undefined, {scenario}: Plan): string {
-  if (category === "drives") return "Hard drives";
-  const book = region === undefined ? "onprem" : getRegionPriceBookId(region, scenario);
-  return category === "compute" && book !== "onprem" ? `${priceBookLabels[book]} ${item} instance` : item;
+function nameItem(item: OrderItem, {scenario}: Plan): string {
+  const {kind, name, region, cloudRegion} = item;
+  if (kind === "drives") return "Hard drives";
+  const isInstance = (kind === "instance" || kind === "node") && cloudRegion !== undefined && !isUnpriced(item);
+  return isInstance ? `${priceBookLabels[getRegionPriceBookId(region, scenario)]} ${name} instance` : name;
 }
 
 /** The most that an amount may move so that its unit price is in whole cents, as on a purchase order. */
 const MAX_ROUNDING_CENTS = 10;
 
-function convertUpfrontToCents({upfront = 0, quantity = 1}: PurchaseOrderRow, {rate}: Currency): number {
+function convertUpfrontToCents({upfront, quantity}: OrderItem, {rate}: Currency): number {
   const exact = 100 * upfront * rate;
   const rounded = quantity * Math.round(exact / quantity);
   return Math.round(Math.abs(rounded - exact) <= MAX_ROUNDING_CENTS ? rounded : exact);
 }
 
 function priceItem(
-  row: PurchaseOrderRow,
+  row: OrderItem,
   upfront: number,
   {rate}: Currency
 ): Pick<ListRow, "unitPrice" | "billed" | "upfront" | "monthly"> {
-  const {quantity = 1, eachMonth = row.addedMonthly, license} = row;
-  const monthly = eachMonth && roundToNearestCent(eachMonth * rate);
-  if (isCovered(row)) return {};
-  if (license) {
-    const unitPrice = license.unitPrice && findUnitPrice(license.unitPrice * rate * quantity, quantity);
-    return {billed: "Yearly", unitPrice, monthly};
+  const {kind, quantity, yearlyUnitPrice, priceNote} = row;
+  const monthly = roundToNearestCent(row.monthly * rate);
+  if (priceNote === "Included") return {};
+  if (isLicense(row)) {
+    const unitPrice = yearlyUnitPrice && findUnitPrice(yearlyUnitPrice * rate * quantity, quantity);
+    return {billed: "Yearly", unitPrice, monthly: monthly || undefined};
   }
   if (upfront) return {billed: "Once", unitPrice: findUnitPrice(upfront, quantity), upfront};
-  return monthly === undefined
-    ? {billed: row.isEquipment ? "Once" : undefined}
-    : {billed: "Monthly", unitPrice: findUnitPrice(monthly, quantity, (eachMonth ?? 0) * rate), monthly};
+  return priceNote
+    ? {billed: kind === "equipment" ? "Once" : undefined}
+    : {billed: "Monthly", unitPrice: findUnitPrice(monthly, quantity, row.monthly * rate), monthly};
 }
 
 /**
@@ -256,33 +254,30 @@ function priceItem(
  * @param unrounded the amount before rounding, so that an item has the same unit price on every row
  */
 function findUnitPrice(amount: number, quantity: number, unrounded = amount): number {
-  return roundToFewestDecimals(unrounded / quantity, (price) => Math.abs(price * quantity - amount) < 0.0049);
+  const exact = unrounded / quantity;
+  return (
+    range(6)
+      .map((decimals) => Number(exact.toFixed(decimals)))
+      .find((price) => price > 0 && Math.abs(price * quantity - amount) < 0.0049) ?? exact
+  );
 }
 
-function describeItem(row: PurchaseOrderRow, currency: Currency): string {
-  const {license, quantity = 1, spares = 0, tier, category} = row;
-  if (row.isReserved) return "Capacity to reserve, not a purchase";
-
-  const yearlyUsd = quantity * (license?.unitPrice ?? 0);
+function describeItem(item: OrderItem, currency: Currency): string {
+  const yearlyUsd = item.quantity * (item.yearlyUnitPrice ?? 0);
   return joinNotes(
-    isUnpriced(row) && "Not priced",
-    isFreeDisk(row) ? "No additional charge" : row.estimateNote,
-    spares > 0 && `Includes ${spares} for N+${spares}`,
-    tier && category && ["compute", "block", "hosts"].includes(category) && `Tier: ${tier}`,
-    category === "compute" && row.eachMonth === 0 && "Prepaid by the commitment",
-    row.isPaidWithInstances && "Paid through the machines' monthly price",
+    isUnpriced(item) && "Not priced",
     yearlyUsd > 0 && `${formatCurrencyWithDecimals(yearlyUsd * currency.rate, currency)} per year`,
-    license?.kind === "workload-license" && "Not part of the management plane's total",
-    row.note
+    item.note
   );
 }
 
 /** States when an order is needed, by region if the dates differ. */
-function describeDelivery(items: readonly PurchaseOrderRow[]): string {
-  const dated = items.filter(({neededBy}) => neededBy);
-  const located = dated.filter(({place}) => place);
-  const dates = groups(located.length ? located : dated, ({neededBy}) => neededBy).map(([date, same], _, {length}) =>
-    length > 1 ? `${date} in ${formatList([...new Set(same.map(({place}) => place || "all regions"))])}` : date
+function describeDelivery(items: readonly OrderItem[]): string {
+  const located = items.filter(({region}) => region);
+  const namePlaces = (same: readonly OrderItem[]) =>
+    new Set(same.map((item) => formatScheduleRegion(item) || "all regions"));
+  const dates = groups(located.length ? located : items, ({neededBy}) => neededBy).map(([date, same], _, {length}) =>
+    length > 1 ? `${date} in ${formatList([...namePlaces(same)])}` : date
   );
   return dates.length ? `Needed by ${dates.join("; ")}` : "";
 }

@@ -39,7 +39,3 @@ export function warnIfInfeasible(plan: Plan): string {
   const reasons = listBlockers(plan).map(({reason}) => reason);
   return reasons.length ? `This plan cannot be built. ${reasons.join(" ")}` : "";
 }
-
-/** Joins notes into one cell, leaving out those that do not apply. */
-export const joinNotes = (...notes: readonly (string | false | undefined)[]): string =>
-  notes.filter(Boolean).join(". ");

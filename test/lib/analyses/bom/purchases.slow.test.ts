@@ -6,11 +6,11 @@ import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {buildOrderBom} from "../../../../src/lib/analyses/growth/order-bom.js";
 import {getFirstOrder} from "../../../../src/lib/analyses/growth/orders/pending.js";
 import {getOrder} from "../../../../src/lib/analyses/growth/orders/schedule.js";
+import {USD} from "../../../../src/lib/common/text/currency.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {formatPlanReport} from "../../../../src/lib/outputs/plan-text.js";
-import {buildQuoteRequestRows} from "../../../../src/lib/outputs/quote-request.js";
-import {operations} from "../../../support/library.js";
+import {buildQuoteRequestRows, defineQuoteSheet} from "../../../../src/lib/outputs/quote-request.js";
 import {readPurchaseCsv} from "../../../support/tables.js";
 import {xlOnNkp} from "../../../support/xl.js";
 import {buildPricedPlan, catalogForScenario} from "./plans.js";
@@ -39,7 +39,7 @@ function buildPurchases(input: ScenarioInput) {
     catalog,
     forecast,
     purchases,
-    quote: buildQuoteRequestRows(forecast, operations.orders)
+    quote: buildQuoteRequestRows(forecast)
   };
 }
 
@@ -72,10 +72,11 @@ describe.each<[string, ScenarioInput]>([
     const {orderBy, neededBy} = getOrder(forecast, 0).find(({kind}) => kind === "server") ?? {};
     for (const {kind, specification, region, quantity, unit, unitPrice} of purchases)
       expect(
-        quote.filter((row) => row.specification?.startsWith(specification) && (row.place ?? "") === region)
+        quote.filter((row) => row.specification?.startsWith(specification) && row.region === region)
       ).toMatchObject(kind === "workload-license" && unitPrice === undefined ? [] : [{quantity, unit}]);
     for (const row of quote) expect(row).toMatchObject({orderBy, neededBy});
-    expect(JSON.stringify(quote)).not.toMatch(/\$|free|not priced|for growth|upfront|unitPrice/i);
+    const cells = Object.values(defineQuoteSheet(quote, USD).columns).flatMap((getCell) => quote.map(getCell));
+    expect(JSON.stringify(cells)).not.toMatch(/\$|free|not priced|for growth|upfront|unitPrice/i);
   });
 
   test("are in the purchase list, whose upfront cost is the BOM's", () => {
@@ -174,14 +175,14 @@ describe("the request for quote", () => {
   ] as const)("names the hypervisor on %s, and the VM manager if it was added", (provider, manager, hypervisor) => {
     const {quote} = buildPurchases({...nkp, provider, includeVmManagers: true});
 
-    expect(buildPurchases({...nkp, provider}).quote.map(({item}) => item)).not.toContain(manager);
-    expect(quote.find(({item}) => item === "Hypervisor license")?.specification).toMatch(hypervisor);
-    expect(quote.filter(({item}) => item === manager).map(({place}) => place)).toEqual(["region-1", "region-2"]);
+    expect(buildPurchases({...nkp, provider}).quote.map(({name}) => name)).not.toContain(manager);
+    expect(quote.find(({name}) => name === "Hypervisor license")?.specification).toMatch(hypervisor);
+    expect(quote.filter(({name}) => name === manager).map(({region}) => region)).toEqual(["region-1", "region-2"]);
   });
 
   test("lists the workload cluster licenses once they have a price", () => {
     const listLicenses = (input: ScenarioInput) =>
-      buildPurchases(input).quote.filter(({item}) => item.endsWith("workload clusters"));
+      buildPurchases(input).quote.filter(({name}) => name.endsWith("workload clusters"));
 
     expect(listLicenses(nkp)).toEqual([]);
     expect(listLicenses({...nkp, licences: {fleetVcpu: 100}})).toHaveLength(1);
@@ -195,7 +196,7 @@ describe("the request for quote", () => {
     );
 
     expect(last?.iops).toBeGreaterThan(first?.iops ?? Infinity);
-    expect(quote.find(({item}) => item === "Server")?.specification).toContain(
+    expect(quote.find(({name}) => name === "Server")?.requirements).toContain(
       `${last?.iops?.toLocaleString("en-US")} `
     );
   });

@@ -3,6 +3,7 @@ import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {buildDecisionMemo} from "../../../../src/lib/analyses/compare/memo.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
+import {itemizeOrder} from "../../../../src/lib/analyses/growth/orders/itemize.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";
 import {roundPreservingTotal} from "../../../../src/lib/model/cost/rounding.js";
@@ -11,12 +12,11 @@ import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {formatCostCsv} from "../../../../src/lib/outputs/cost.js";
 import {formatForecastReport} from "../../../../src/lib/outputs/growth.js";
 import {buildDecisionMemoSpreadsheetRows} from "../../../../src/lib/outputs/memo.js";
-import {buildFirstOrderRows} from "../../../../src/lib/outputs/order-items.js";
 import {formatPlanReport} from "../../../../src/lib/outputs/plan-text.js";
 import {formatPaymentsCsv} from "../../../../src/lib/outputs/released/growth-csv.js";
 import {buildBomTable} from "../../../../src/lib/outputs/tables/bom.js";
 import {getCatalog} from "../../../sizing-properties/fleets.js";
-import {catalog, operations, pricedCatalog} from "../../../support/library.js";
+import {catalog, pricedCatalog} from "../../../support/library.js";
 import {scenario, withServices} from "../../../support/scenarios.js";
 import {buildSheet} from "../../../support/sheet.js";
 import {readTableCsv} from "../../../support/tables.js";
@@ -105,7 +105,7 @@ describe("cost summary", () => {
       expect([input, byMonths + forLastDay]).toEqual([input, inCents(money.total)]);
 
       const inUsd = forecastGrowth({...input, horizon: 14, currency: {}}, priced, TODAY);
-      const order = buildFirstOrderRows(forecast, operations.orders);
+      const order = itemizeOrder(forecast, 0);
       const bill = readTableCsv(buildBomTable(inUsd, TODAY));
       const cost = csvParse(formatCostCsv(planned, priced, "").slice(1)).slice(0, -1);
       const sums = (rows: readonly Record<string, string>[], ...columns: string[]) =>

@@ -12,7 +12,8 @@ export type CapacityKind = (typeof capacityKinds)[number];
 
 /**
  * `node` is a node of a running management cluster, and `service` is billed by the hour, like a load balancer.
- * `recurring` is a monthly cost that belongs to no other item.
+ * `recurring` is a monthly cost that belongs to no other item. Only an itemized order has `support`, `equipment` and
+ * `workload-license`, which no total of the management plane includes.
  */
 export type OrderItemKind = (typeof orderItemKinds)[number];
 
@@ -35,6 +36,14 @@ export interface Product {
   readonly size?: {readonly vcpu: number; readonly memoryGiB: number};
   /** The instance family that a commitment covers. */
   readonly family?: string;
+  /** The specification with everything that a vendor must meet, if that is more than `specification` says. */
+  readonly requirements?: string;
+  /** The p99 write latency in ms that the product's disks must meet. */
+  readonly latencyMs?: number;
+  /** A license's price per unit and year, in USD. */
+  readonly yearlyUnitPrice?: number;
+  /** A remark for whoever places the order. */
+  readonly note?: string;
 }
 
 /**
@@ -48,6 +57,8 @@ export interface OrderItem extends Product, FiscalPeriod {
   readonly quantity: number;
   /** The quantity held afterward, or `undefined` for products that expire or are used up. */
   readonly total: number | undefined;
+  /** The part of reserved capacity that the VMs of the same order take. */
+  readonly inVms?: number;
   readonly upfront: number;
   /** The change in the monthly payment once the whole quantity is in use. */
   readonly monthly: number;
@@ -62,7 +73,7 @@ export interface OrderItem extends Product, FiscalPeriod {
   readonly approval?: {readonly date: string; readonly delivery: string};
 }
 
-export type UndatedItem = Product & Pick<OrderItem, "quantity" | "total" | "upfront" | "monthly">;
+export type UndatedItem = Product & Pick<OrderItem, "quantity" | "total" | "inVms" | "upfront" | "monthly">;
 
 /** The quantity of a product that the fleet holds in one month. */
 export interface Holding {
@@ -121,6 +132,16 @@ const hardwareKinds: readonly OrderItemKind[] = [
 ];
 
 export const addsHardware = ({kind, quantity}: UndatedItem): boolean => quantity > 0 && hardwareKinds.includes(kind);
+
+/** Returns whether a product is CPU, memory or disk on existing hosts. */
+export const isCapacity = ({kind}: Product): boolean => kind === "vcpu" || kind === "memoryGiB" || kind === "diskGiB";
+
+/** Lists an itemized order's VMs, and only the capacity that is reserved beyond them. */
+export function listByVm(items: readonly OrderItem[]): OrderItem[] {
+  return items
+    .map((item) => (item.inVms ? {...item, quantity: roundQuantity(item.quantity - item.inVms)} : item))
+    .filter(({quantity}) => quantity > 0);
+}
 
 /** Returns whether a product is a VM on the plan's own servers, which is created instead of ordered. */
 export const isVmOnServer = ({kind, priceNote}: Product): boolean => kind === "vm" && priceNote === "Included";

@@ -191,7 +191,7 @@ function startsEmpty({ownedBefore, design}: Approval, items: readonly UndatedIte
 }
 
 /** Returns the first order, with the licenses for the first period's nodes. */
-export function getFirstOrder(forecast: GrowthForecast): FirstOrder<OrderItem> {
+export function getFirstOrder(forecast: GrowthForecast): FirstOrder {
   return {
     items: getOrder(forecast, 0),
     approved: listPendingItems(forecast),

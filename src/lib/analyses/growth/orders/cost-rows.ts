@@ -1,52 +1,61 @@
 // Turns cost lines into specified and priced rows, which the items of an order draw on.
 
-import {group, max, min, sum} from "d3-array";
-import {getBomTierNameForRole} from "../analyses/bom/bom.js";
-import {type EtcdDiskTargets, getEtcdDiskTargets} from "../analyses/bom/prerequisites.js";
-import {type HardwarePurchase, isHardwarePurchase, listPurchases} from "../analyses/bom/purchases.js";
-import {getServiceUsage, locateInCloud} from "../analyses/growth/orders/cloud-resources.js";
-import {formatScheduleRegion, type OrderItem} from "../analyses/growth/orders/item.js";
-import {roundToNearestCent} from "../analyses/growth/prepayments.js";
-import {exactCostSumFormula, HOURS_PER_MONTH} from "../common/engine/common-formulas.js";
-import type {MessageParams} from "../common/text/message-template.js";
-import type {PriceBook} from "../inputs/catalog/price-books.js";
-import type {Catalog} from "../inputs/catalog/tables.js";
-import type {Scenario} from "../inputs/scenario/fields.js";
-import {usesBareMetalNodes} from "../inputs/scenario/scenario.js";
-import {listCustomVmSizes} from "../inputs/scenario/vm-sizes.js";
-import {getHostRegion} from "../model/base/host-region.js";
-import {isAddedHostLine} from "../model/cost/added-hosts.js";
-import {findMachines, indexMonthlyPayments} from "../model/cost/bom-costs.js";
-import {type CostLineItem, getCostLineTermMonths} from "../model/cost/cost.js";
-import {findServersOfLine} from "../model/cost/hosts.js";
-import {getHypervisorName} from "../model/cost/licenses.js";
-import {type CostCategory, createPricingContext, getCostItemLabel, getRegionCatalog} from "../model/cost/pricing.js";
-import type {VmsProvisionedForBomLine} from "../model/cost/purchase-summary.js";
-import {findNumericPerformanceTarget} from "../model/demand/targets.js";
-import {isOwnedPool} from "../model/design/design.js";
-import type {Plan} from "../model/plan/plan.js";
-import {describeEstimatedPrice} from "../notices/cost-notices.js";
-import {type OrderableItem, type OrderTexts, renderItemText} from "./order-row.js";
+import {group, max, min} from "d3-array";
+import {exactCostSumFormula, HOURS_PER_MONTH} from "../../../common/engine/common-formulas.js";
+import {joinNotes} from "../../../common/text/format.js";
+import type {MessageParams} from "../../../common/text/message-template.js";
+import type {PriceBook} from "../../../inputs/catalog/price-books.js";
+import type {Catalog} from "../../../inputs/catalog/tables.js";
+import type {Scenario} from "../../../inputs/scenario/fields.js";
+import {usesBareMetalNodes} from "../../../inputs/scenario/scenario.js";
+import {listCustomVmSizes} from "../../../inputs/scenario/vm-sizes.js";
+import {getHostRegion} from "../../../model/base/host-region.js";
+import {isAddedHostLine} from "../../../model/cost/added-hosts.js";
+import {findMachines, indexMonthlyPayments} from "../../../model/cost/bom-costs.js";
+import {type CostLineItem, getCostLineTermMonths} from "../../../model/cost/cost.js";
+import {findServersOfLine} from "../../../model/cost/hosts.js";
+import {getHypervisorName} from "../../../model/cost/licenses.js";
+import {isMetered} from "../../../model/cost/metered.js";
+import {
+  type CostCategory,
+  createPricingContext,
+  getCostItemLabel,
+  getRegionCatalog
+} from "../../../model/cost/pricing.js";
+import type {VmsProvisionedForBomLine} from "../../../model/cost/purchase-summary.js";
+import {findNumericPerformanceTarget} from "../../../model/demand/targets.js";
+import {isOwnedPool} from "../../../model/design/design.js";
+import type {Plan} from "../../../model/plan/plan.js";
+import {describeEstimatedPrice} from "../../../notices/cost-notices.js";
+import {getBomTierNameForRole} from "../../bom/bom.js";
+import {type EtcdDiskTargets, getEtcdDiskTargets} from "../../bom/prerequisites.js";
+import {type HardwarePurchase, isHardwarePurchase, listPurchases} from "../../bom/purchases.js";
+import type {GrowthForecast} from "../forecast.js";
+import {roundToNearestCent} from "../prepayments.js";
+import {getServiceUsage, locateInCloud} from "./cloud-resources.js";
+import type {OrderItem, OrderItemKind, UndatedItem} from "./item.js";
+import {renderItemText} from "./texts.js";
 
 export interface CostRow {
   readonly line: CostLineItem;
-  readonly row: OrderableItem;
+  readonly row: UndatedItem;
   /** The fraction of the row that no order item has claimed. */
   unclaimed: number;
 }
 
-/**
- * Lists a row for each of some cost lines of a plan. The ledger has the upfront payments, so these rows have none.
- *
- * @param life the plans that the servers will run, whose strictest disk targets they must meet
- */
-export function listCostRows(
-  plan: Plan,
-  isListed: (line: CostLineItem) => boolean,
-  catalog: Catalog,
-  texts: OrderTexts,
-  life: readonly Plan[] = [plan]
-): CostRow[] {
+/** Marks capacity on existing hosts. */
+export const RESERVED = {priceNote: "Included", note: "Capacity to reserve, not a purchase"} as const;
+
+/** Returns whether a cost follows from the hardware. Any other cost is listed as in the BOM. */
+function isHardwareCost(line: CostLineItem): boolean {
+  return line.unit === "TB-month" || !(isMetered(line) || line.kind === "own" || line.kind === "licence");
+}
+
+/** A row that an item of the ledger claims takes that item's kind. These come with one. */
+const attachedKinds: Partial<Record<CostCategory, OrderItemKind>> = {block: "volume", support: "support"};
+
+/** Lists a row for each hardware cost of a plan. The ledger has the upfront payments, so these rows have none. */
+export function listCostRows(plan: Plan, {catalog, periods}: GrowthForecast): CostRow[] {
   const {cost, scenario} = plan;
   const {prices} = catalog;
   const pricing = createPricingContext(scenario, catalog);
@@ -54,10 +63,10 @@ export function listCostRows(
 
   const payments = indexMonthlyPayments(cost, pricing);
   const hardware = listPurchases(plan, catalog).filter(isHardwarePurchase);
-  const serverDisks = findStrictestDiskTargets(life);
+  const serverDisks = findStrictestDiskTargets(periods.map((period) => period.plan));
   const billed = cost.lines.filter(
     (line) =>
-      isListed(line) &&
+      isHardwareCost(line) &&
       !isAddedHostLine(line) &&
       line.quantity.plan > 0 &&
       (line.kind !== "support" || line.unitPrice.plan > 0)
@@ -71,29 +80,50 @@ export function listCostRows(
       specification: purchase?.specification,
       ...(purchase?.kind === "server" && {...buildServerParams(purchase, plan, catalog), ...serverDisks})
     };
-    const row: OrderableItem = {
-      list: "other",
-      ...describeItem(line, plan, book, texts, params),
-      category: line.kind,
-      estimateNote: describeEstimatedPrice(line),
-      isReserved: line.kind === "hosts" && !ordersVmsBySize(scenario),
-      tier: line.role ? getBomTierNameForRole(line.role) : undefined,
-      latencyMs: line.kind === "server" ? serverDisks.ms : findLatencyTargetMs(line, plan),
-      unroundedMonth: sum(lines, ({unitPrice, quantity}) => unitPrice.plan * quantity.plan),
-      month: exactCostSumFormula.apply(...lines.map(({month}) => month.plan)),
+    const text = describeItem(line, plan, book, catalog, params);
+    const {region, cloudRegion} = locateInCloud(line.region, plan);
+    const monthly = exactCostSumFormula.apply(...lines.map((each) => payments.get(each) ?? 0));
+    const latencyMs = line.kind === "server" ? serverDisks.ms : findLatencyTargetMs(line, plan);
+    const row: UndatedItem = {
+      kind: attachedKinds[line.kind] ?? "service",
+      ...text,
+      ...describePrice(line, monthly, text.note, scenario),
+      region,
+      ...(book.id !== "onprem" && cloudRegion && {cloudRegion}),
+      ...(line.role && {role: line.role}),
+      ...(latencyMs && {latencyMs}),
+      total: undefined,
       upfront: 0,
-      eachMonth: exactCostSumFormula.apply(...lines.map((each) => payments.get(each) ?? 0)),
-      place: formatScheduleRegion(locateInCloud(line.region, plan))
+      monthly
     };
     return {line, row, unclaimed: 1};
   });
+}
+
+function describePrice(
+  line: CostLineItem,
+  monthly: number,
+  remark: string | undefined,
+  scenario: Scenario
+): Pick<UndatedItem, "priceNote" | "note"> {
+  const {kind, role} = line;
+  if (kind === "hosts" && !ordersVmsBySize(scenario)) return RESERVED;
+
+  const isFreeDisk = kind === "block" && !monthly;
+  const note = joinNotes(
+    isFreeDisk ? "No additional charge" : describeEstimatedPrice(line),
+    role !== null && ["compute", "block", "hosts"].includes(kind) && `Tier: ${getBomTierNameForRole(role)}`,
+    kind === "compute" && !monthly && "Prepaid by the commitment",
+    remark
+  );
+  return {...(isFreeDisk && {priceNote: "Included"}), ...(note && {note})};
 }
 
 /** Returns whether VMs on existing hosts come from the user's list of sizes, instead of from reserved capacity. */
 export const ordersVmsBySize = ({vmSizes}: Scenario): boolean => listCustomVmSizes(vmSizes).length > 0;
 
 /** Takes a fraction of a row, or all that is left of it. The amounts of all its parts add up to the cent. */
-export function claimShare(cost: CostRow, fraction = 1): OrderableItem {
+export function claimShare(cost: CostRow, fraction: number): UndatedItem {
   const {row, unclaimed: before} = cost;
   const after = before - fraction < 1e-9 ? 0 : before - fraction;
   cost.unclaimed = after;
@@ -102,9 +132,7 @@ export function claimShare(cost: CostRow, fraction = 1): OrderableItem {
   return {
     ...row,
     quantity: Number((row.quantity * (before - after)).toPrecision(12)),
-    unroundedMonth: row.unroundedMonth * (before - after),
-    month: split(row.month),
-    eachMonth: split(row.eachMonth)
+    monthly: split(row.monthly)
   };
 }
 
@@ -112,7 +140,7 @@ export function claimShare(cost: CostRow, fraction = 1): OrderableItem {
 export function describesItem({line, row}: CostRow, item: OrderItem, plan: Plan): boolean {
   if (getHostRegion(line.region, plan.scenario) !== item.region) return false;
   if (item.kind === "drives") return line.kind === "drives";
-  if (item.kind === "server") return line.kind === "server" && Boolean(row.specification?.includes(item.specification));
+  if (item.kind === "server") return line.kind === "server" && row.specification.includes(item.specification);
   if (item.kind === "service") return line.unit === "h" && getServiceUsage(line, plan).product.name === item.name;
 
   const pool = findBomLine(line, plan);
@@ -169,12 +197,12 @@ function getItemKey(line: CostLineItem): CostLineItem | string {
 const isSystemDisk = ({id, lineId}: CostLineItem) => id.startsWith(`${lineId}/system`);
 
 /** Returns the name, specification, unit and order quantity of the item that a cost line pays for. */
-function describeItem(line: CostLineItem, plan: Plan, prices: PriceBook, texts: OrderTexts, hardware: MessageParams) {
+function describeItem(line: CostLineItem, plan: Plan, prices: PriceBook, catalog: Catalog, hardware: MessageParams) {
   const pool = findBomLine(line, plan);
   const {kind, item, unit, quantity} = line;
   const machine = findMachines(plan, line.lineId);
   const objects = kind === "hosts" ? pool?.objectTB?.plan : undefined;
-  const id = objects ? "line/objects" : (texts.find((row) => row.id === item)?.id ?? `line/${kind}`);
+  const id = objects ? "line/objects" : (catalog.orderTexts.find((row) => row.id === item)?.id ?? `line/${kind}`);
 
   const params = {
     item: getCostItemLabel(item),
@@ -189,7 +217,7 @@ function describeItem(line: CostLineItem, plan: Plan, prices: PriceBook, texts: 
 
   const isByMachine = kind === "block" || kind === "hosts";
   const count = isByMachine ? (machine?.count.plan ?? 0) : quantity.plan / (unit === "h" ? HOURS_PER_MONTH : 1);
-  return {...renderItemText(texts, id, params), quantity: objects ?? count};
+  return {...renderItemText(catalog, id, params), quantity: objects ?? count};
 }
 
 /**
