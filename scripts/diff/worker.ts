@@ -13,8 +13,9 @@ const cliDirectory = existsSync(join(root, "src/cli")) ? "src/cli" : "src/lib/cl
 
 const {parseArguments} = await load(`${cliDirectory}/arguments.ts`);
 const {runCliCommand} = await load(`${cliDirectory}/run.ts`);
-const {loadBuiltInPlaces, loadBuiltInPriceBook, loadBuiltInTables} = await load("src/data/tables.ts");
-const {catalog, operations} = await loadBuiltInTables();
+const {loadBuiltInHealthCheckTables, loadBuiltInPlaces, loadBuiltInPriceBook, loadBuiltInTables} =
+  await load("src/data/tables.ts");
+const {catalog, operations, reference} = await loadBuiltInTables();
 
 // A scenario gets each commit's newest defaults, as a new plan would.
 const {properties} = JSON.parse(readFileSync(join(root, "schema/headroom.scenario.2.json"), "utf8"));
@@ -33,6 +34,9 @@ async function runCommand({command, scenario}: Job): Promise<string> {
     book: loadBook,
     loadPlaces: loadBuiltInPlaces,
     loadOperationsTables: () => operations,
+    loadHealthCheckTables: () => loadBuiltInHealthCheckTables(catalog),
+    loadEtcdDiskLatency: () => reference.etcdDiskLatency,
+    listFiles: () => undefined,
     today: TODAY,
     log: () => {},
     startProgress: () => () => {}
@@ -53,6 +57,7 @@ async function printExcelCells({scenario}: Job): Promise<string> {
   const forecast = forecastGrowthWithP90Budget(scenario, priced, TODAY, "", 1);
   const files = [
     await buildPlanExcelFile(forecast.bomPlan, forecast, ""),
+    // Release 1.0.0 takes the descriptions as an argument.
     await buildQuoteRequestExcelFile(forecast, operations.orders)
   ];
   const sheets = (await Promise.all(files.map((file) => readSheets(file)))).flat();
