@@ -7,6 +7,7 @@ import {extractSettingsDocument, parseJson} from "../lib/common/text/parse.js";
 import {withPriceBooks} from "../lib/inputs/catalog/catalog-prices.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import type {Approval} from "../lib/inputs/scenario/approval.js";
+import {withFileCurrency} from "../lib/inputs/scenario/approval-currency.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {parseScenarioFile, validateScenario} from "../lib/inputs/scenario/file.js";
 import {planSchemaId} from "../lib/inputs/scenario/file-version.js";
@@ -103,7 +104,7 @@ async function readApproval(
     );
 
   // The plan includes the hardware that it started from. Any other hardware is a later correction.
-  const record = own ?? (await importSavedPlan(content, input, file, catalog, files, today));
+  const record = withFileCurrency(own ?? (await importSavedPlan(content, input, file, catalog, files, today)), input);
   return (saved) => ({...sizedWith, ...saved, approved: record, ...(isSameData(saved.owned, owned) && {owned: null})});
 }
 

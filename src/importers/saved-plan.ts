@@ -3,9 +3,9 @@
 
 import {groups, min, sort, sum} from "d3-array";
 import {z} from "zod";
-import {recordItem} from "../lib/analyses/growth/approve.js";
 import {mergeHoldings, subtractHoldings} from "../lib/analyses/growth/orders/item.js";
 import {describeNode} from "../lib/analyses/growth/orders/nodes.js";
+import {recordItem} from "../lib/analyses/growth/orders/record.js";
 import {ONE_TIME_FAMILY} from "../lib/analyses/growth/owned-lots.js";
 import {listServersAndCloudCommitments, type ServerOrCloudCommitment} from "../lib/analyses/growth/prepayments.js";
 import {roundToCents} from "../lib/common/engine/formula-compiler.js";

@@ -83,7 +83,7 @@ export function findMeasuredShortages(
 
 /**
  * Moves up the date on which etcd storage or control plane memory runs out, if its measured growth is faster than
- * forecast. The rows are then sorted by that date.
+ * forecast. A plan that was made from the snapshots already has etcd's growth. The rows are then sorted by that date.
  */
 export function applyObservedGrowth(
   rows: readonly ResourceHeadroomRow[],
@@ -91,7 +91,7 @@ export function applyObservedGrowth(
 ): ResourceHeadroomRow[] {
   const updated = rows.map((row) => {
     const resource = shortages.find(({id}) => row.id === (id === "etcd-size" ? "etcd-db" : "machines/control-plane"));
-    if (!resource || (row.runsOut && row.runsOut < resource.date)) return row;
+    if (!resource || row.isMeasured || (row.runsOut && row.runsOut < resource.date)) return row;
 
     // A larger fleet could exhaust the control plane's CPU first, but this growth is in its memory.
     const {unit, used, capacity} = resource;

@@ -27,11 +27,15 @@ export function renderOrdersActions(result: OrdersResult | undefined): HTMLEleme
   );
 }
 
-export function renderApprovedOrder({plan: {scenario}, currency}: PlanRenderContext): HTMLElement | string {
+/** Shows the latest approval as it was recorded, in its own currency, and what has changed since. */
+export function renderApprovedOrder(
+  {plan: {scenario}, currency}: PlanRenderContext,
+  result: OrdersResult | undefined
+): HTMLElement | string {
   const {approved, owned, regions} = scenario;
   if (!approved) return "";
 
-  const format = (usd: number) => (usd ? formatUsdInCurrency(usd, currency) : "");
+  const format = (usd: number) => (usd ? formatUsdInCurrency(usd, approved.currency ?? currency) : "");
   const rows = approved.order
     .filter(({priceNote}) => priceNote !== "Included")
     .map(({name, specification, region, quantity, unit, upfront}) => ({
@@ -56,6 +60,7 @@ export function renderApprovedOrder({plan: {scenario}, currency}: PlanRenderCont
 
   const title = `Approved on ${formatApprovalDate(approved)}`;
   const tco = approved.tco && `Approved ${formatTcoLabel(approved.clusters.length - 1)}: ${format(approved.tco)}. `;
+  const changes = result?.value.sinceApproval.join(" ");
   const note = rows.length
     ? "What you have includes this order. If the delivery differs, correct it there."
     : "The plan needed no order.";
@@ -64,6 +69,7 @@ export function renderApprovedOrder({plan: {scenario}, currency}: PlanRenderCont
     "card",
     el("div", "section-head", el("h2", "", title), el("span", "actions", actions)),
     el("p", "footnote", tco || "", note),
-    renderTable("Approved order", rows, {...total, initialRows: 6, hideCaption: true})
+    renderTable("Approved order", rows, {...total, initialRows: 6, hideCaption: true}),
+    changes && el("p", "footnote", el("b", "", "Since the approval. "), changes)
   );
 }

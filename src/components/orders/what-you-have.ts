@@ -10,6 +10,7 @@ import {
   reservedVmsForm
 } from "../../lib/analyses/hardware/owned-host-forms.js";
 import {getOwnedPoolKey, ownedPoolsForm} from "../../lib/analyses/hardware/owned-pool-form.js";
+import {listPossibleRunningTiers, runningTiersForm} from "../../lib/analyses/hardware/running-tiers-form.js";
 import type {Scenario} from "../../lib/inputs/scenario/fields.js";
 import {ownedAmountForms} from "../../lib/inputs/scenario/forms/fixed-form.js";
 import type {FormRowValues, ScenarioFormContext, SettingFormDefinition} from "../../lib/inputs/scenario/forms/form.js";
@@ -74,6 +75,7 @@ export async function createWhatYouHave(): Promise<WhatYouHave> {
       ),
       () => true
     ],
+    [createEditor(runningTiersForm), (shown) => listPossibleRunningTiers(shown).length > 0],
     [createEditor(ownedAmountForms.ownNodes), ({ownNodes}) => Object.keys(ownNodes).length > 0],
     [
       createFoldingEditor(reservedVmsForm, apply),

@@ -4,7 +4,10 @@ import {type ActionPlanStep, buildActionPlan} from "../analyses/growth/actions.j
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {formatForecastSummaryParagraph} from "../analyses/growth/headline.js";
 import type {OrderItem} from "../analyses/growth/orders/item.js";
+import {describeItemSinceApproval} from "../analyses/growth/orders/record-notes.js";
 import {buildOrderSchedule} from "../analyses/growth/orders/table.js";
+import {USD} from "../common/text/currency.js";
+import {joinNotes} from "../common/text/format.js";
 import {listIgnoredInputWarnings} from "../notices/plan-notices.js";
 import {type ForecastRow, toForecastRows} from "./notebook-rows.js";
 import {type PlanSummary, summarizePlan} from "./plan-summary.js";
@@ -111,7 +114,7 @@ function toScheduleRow(item: OrderItem): ScheduleRow {
     monthlyUsd: item.approval ? 0 : item.monthly,
     paidOn: item.paidOn ?? null,
     approvedOn: item.approval?.date ?? null,
-    note: item.priceNote ?? null
+    note: joinNotes(item.priceNote, describeItemSinceApproval(item, USD)) || null
   };
 }
 

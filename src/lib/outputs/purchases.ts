@@ -11,6 +11,7 @@ import {
   type Purchase
 } from "../analyses/bom/purchases.js";
 import type {OrderItem} from "../analyses/growth/orders/item.js";
+import {roundToNearestCent} from "../analyses/growth/prepayments.js";
 import {type Currency, formatCurrencyWithDecimals, formatUsdInCurrency} from "../common/text/currency.js";
 import {type CsvCell, formatNumber} from "../common/text/format.js";
 import {formatBulletList, formatTerminalTable, formatTitledSection} from "../common/text/terminal.js";
@@ -117,7 +118,8 @@ export function definePurchaseSheet(
   const unitAnnual = `Unit price per year (${code})`;
   const management = `Management plane licenses, monthly (${code})`;
   const workload = `Workload cluster licenses, monthly (${code})`;
-  const convert = (usd: number | false | undefined) => (typeof usd === "number" ? usd * rate : undefined);
+  const convert = (usd: number | false | undefined, decimals = 2) =>
+    typeof usd === "number" ? Number((usd * rate).toFixed(decimals)) : undefined;
   const getMonthly = (row: Purchase) => !isHardwarePurchase(row) && row.unitPrice !== undefined && row.monthly;
 
   return {
@@ -131,7 +133,7 @@ export function definePurchaseSheet(
       [FULLEST_RESOURCE_HEADING]: formatFullestResource,
       [unitUpfront]: (row) => convert(isHardwarePurchase(row) && row.unitPrice),
       [upfront]: (row) => convert(isHardwarePurchase(row) && row.upfront),
-      [unitAnnual]: (row) => convert(!isHardwarePurchase(row) && row.unitPrice),
+      [unitAnnual]: (row) => convert(!isHardwarePurchase(row) && row.unitPrice, 4),
       [management]: (row) => convert(row.kind !== "workload-license" && getMonthly(row)),
       [workload]: (row) => convert(row.kind === "workload-license" && getMonthly(row)),
       Notes: (row) =>
@@ -167,12 +169,15 @@ export function listDueCells({due}: FirstOrder, {code, rate}: Currency): Record<
     Order: quantity,
     Quantity: quantity,
     Unit: unit,
-    [`Unit price, upfront (${code})`]: (upfront * rate) / quantity,
-    [upfrontHeading]: upfront * rate,
+    [`Unit price, upfront (${code})`]: roundToNearestCent((upfront * rate) / quantity),
+    [upfrontHeading]: roundToNearestCent(upfront * rate),
     Notes: `Order now, because of the lead time. Paid in ${formatForecastDate(paidOn ?? neededBy)}`
   }));
   return [
     ...rows,
-    {Item: "Total of the next order, due now", [upfrontHeading]: rate * sum(due, ({upfront}) => upfront)}
+    {
+      Item: "Total of the next order, due now",
+      [upfrontHeading]: roundToNearestCent(rate * sum(due, ({upfront}) => upfront))
+    }
   ];
 }

@@ -5,7 +5,7 @@ import {getBomTierNameForRole} from "../analyses/bom/bom.js";
 import {describeVmManagerSize} from "../analyses/bom/vm-managers.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {formatScheduleRegion, listByVm, type OrderItem} from "../analyses/growth/orders/item.js";
-import {itemizeApprovedOrders, itemizeOrder} from "../analyses/growth/orders/itemize.js";
+import {itemizeOrder} from "../analyses/growth/orders/itemize.js";
 import {listPendingOrders} from "../analyses/growth/orders/pending.js";
 import {type ItemText, renderItemText} from "../analyses/growth/orders/texts.js";
 import type {Currency} from "../common/text/currency.js";
@@ -24,7 +24,11 @@ type QuoteRow = ItemText & Partial<OrderItem>;
 export function buildQuoteRequestRows(forecast: GrowthForecast): QuoteRow[] {
   const {bomPlan: plan, catalog} = forecast;
   const {scenario, vmManagers = []} = plan.ordered;
-  const items = listByVm([...itemizeApprovedOrders(forecast), ...itemizeOrder(forecast, 0)]).filter(
+  // An order whose delivery was corrected has been placed, and the first order has what is missing from it.
+  const approved = listPendingOrders(forecast).flatMap((order) =>
+    order.approved.some(({approval}) => approval?.missing) ? [] : order.listItemized()
+  );
+  const items = listByVm([...approved, ...itemizeOrder(forecast, 0)]).filter(
     ({kind, yearlyUnitPrice}) => kind !== "one-time" && (kind !== "workload-license" || yearlyUnitPrice !== undefined)
   );
   const {orderBy = "", neededBy = ""} = items[0] ?? {};

@@ -1,9 +1,10 @@
 // Exports the order schedule as CSV, as an Excel sheet and as a terminal table.
 
 import type {OrderItem} from "../analyses/growth/orders/item.js";
+import {describeItemSinceApproval} from "../analyses/growth/orders/record-notes.js";
 import type {ColumnDefinitions} from "../common/text/columns.js";
 import {type Currency, formatUsdInCurrency} from "../common/text/currency.js";
-import {formatDelta, formatNumber} from "../common/text/format.js";
+import {formatDelta, formatNumber, joinNotes} from "../common/text/format.js";
 import {formatTerminalTable, type TerminalTableRow} from "../common/text/terminal.js";
 import {getBomRoleDisplayName} from "../inputs/catalog/vocabulary.js";
 import {isNarrowTerminal} from "./narrow-terminal.js";
@@ -24,9 +25,10 @@ export const approvalColumns: ColumnDefinitions<Pick<OrderItem, "approval">> = {
 
 /** Defines the schedule's columns in a currency. Approved amounts have their own, so that no sum counts them again. */
 export function defineScheduleSheet(
-  {code, rate}: Currency,
+  currency: Currency,
   rows: readonly OrderItem[]
 ): SpreadsheetTableDefinition<OrderItem> {
+  const {code, rate} = currency;
   const unitUpfront = `Unit price, upfront (${code})`;
   const upfront = `Upfront (${code})`;
   const unitMonthly = `Unit price, monthly (${code})`;
@@ -59,7 +61,7 @@ export function defineScheduleSheet(
       Late: (row) => (row.late ? "yes" : ""),
       "Paid on": (row) => row.paidOn,
       "Node pool": namePool,
-      Note: (row) => row.priceNote,
+      Note: (row) => joinNotes(row.priceNote, describeItemSinceApproval(row, currency)),
       ...(rows.some(({approval}) => approval) && {
         ...approvalColumns,
         [approvedUpfront]: (row: OrderItem) => row.approval && convert(row, "upfront"),

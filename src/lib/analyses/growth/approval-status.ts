@@ -74,7 +74,9 @@ function describeDelivery(forecast: GrowthForecast): string {
   if (!delivery) return "";
 
   const arrival = `, including hardware that arrives by ${formatLongDate(delivery)}`;
-  const delivered = scenario.approved?.earlier?.findLast(({date}) => pending.every((order) => date < order.date));
+  const delivered = scenario.approved?.earlier?.findLast(({date}) =>
+    pending.every((order) => date < order.record.date)
+  );
   if (!delivered || scenario.owned) return arrival;
   const installed = forecastGrowth({...scenario, approved: delivered}, forecast.catalog, today);
   return `${arrival}. Until then: ${describeUsage(installed)}`;

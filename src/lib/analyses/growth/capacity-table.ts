@@ -30,6 +30,7 @@ import {
   type ResourceReading,
   readResource
 } from "../../notices/resources.js";
+import {findMeasuredQuotaFleet, findRunningQuotaThreshold, projectMeasuredEtcdMB} from "./etcd-quota.js";
 import {buildForecast, type GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 import {
@@ -64,6 +65,8 @@ export interface ResourceHeadroomRow {
   readonly isDistant?: true;
   /** The date of the first month in which the resource runs out, or `null` if it lasts through the forecast. */
   readonly runsOut: string | null;
+  /** It is present if the measured growth of the resource, and not the fleet's size, decides when it runs out. */
+  readonly isMeasured?: true;
 }
 
 /**
@@ -172,11 +175,31 @@ function buildRows(
       : buildRow(use, initial.ofResource(use), forecast, runway, month);
   });
   return sort(
-    rows,
+    rows.map((row) => (row.id === "etcd-db" ? withMeasuredGrowth(row, forecast) : row)),
     (row) => row.clusters ?? MAX_WORKLOAD_CLUSTERS,
     (row) => row.id !== bottleneck?.id,
     (row) => (row.isDistant ? -row.used / row.capacity : 0)
   );
+}
+
+/** Forecasts the etcd database from its snapshots, if it reaches its quota sooner that way. */
+function withMeasuredGrowth(row: ResourceHeadroomRow, forecast: GrowthForecast): ResourceHeadroomRow {
+  const {current, months, catalog} = forecast;
+  const {isDistant: _, ...near} = row;
+  const fleet = months.length > 1 ? findMeasuredQuotaFleet(forecast) : undefined;
+  if (!fleet || fleet.clusters > (row.clusters ?? Infinity)) return row;
+
+  const threshold = findRunningQuotaThreshold(current) ?? row.capacity;
+  return {
+    ...near,
+    note: formatMessage(catalog, "room-note/measured", {quota: current.scenario.ownNodes.etcdQuotaGiB}),
+    capacity: threshold,
+    maximum: threshold,
+    later: projectMeasuredEtcdMB(current, (months.at(-1) as GrowthForecastMonth).fleet.date) ?? row.later,
+    clusters: fleet.clusters,
+    runsOut: fleet.date,
+    isMeasured: true
+  };
 }
 
 /** For a resource that is measured per region or per pool, the row shows the part that runs out first. */

@@ -6,8 +6,9 @@ import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {EvaluatedCapacityLimit} from "../../model/base/limits.js";
+import type {MonthlyFleetSize} from "../../model/fleet/projection.js";
 import type {Plan} from "../../model/plan/plan.js";
-import {findEtcdQuotaThreshold} from "../../model/plan/resource-uses.js";
+import type {GrowthForecast} from "./forecast.js";
 
 const MS_PER_YEAR = 365.25 * 86_400_000;
 const EPOCH_YEAR = 1970;
@@ -17,17 +18,35 @@ const MAX_YEAR = 9_999;
 /** Converts an ISO time to a decimal year, to within an hour, because the settings of a running cluster are numbers. */
 export const toDecimalYear = (time: string): number => Number((EPOCH_YEAR + Date.parse(time) / MS_PER_YEAR).toFixed(4));
 
+/** Returns the alert threshold of the running cluster's etcd quota in MB, or `undefined` if the quota is unknown. */
+export function findRunningQuotaThreshold({scenario, limits}: Plan): number | undefined {
+  return scenario.ownNodes.etcdQuotaGiB && limits.find(({id}) => id === "etcd-db")?.withoutFlags?.capacity;
+}
+
 /**
  * Returns the first day of the month in which the etcd database reaches its quota's alert threshold at its measured
- * growth. It is `undefined` without such growth, or if the plan recommends no larger quota.
+ * growth. It is `undefined` without such growth.
  */
-export function findMeasuredQuotaDate(plan: Plan): string | undefined {
+function findMeasuredQuotaDate(plan: Plan): string | undefined {
   const {etcdDbMB, etcdGrowthMB, snapshotYear} = plan.scenario.ownNodes;
-  const quota = etcdGrowthMB && findEtcdQuotaThreshold(plan);
-  if (!quota || !etcdDbMB || !snapshotYear) return undefined;
+  const threshold = etcdGrowthMB && findRunningQuotaThreshold(plan);
+  if (!threshold || !etcdDbMB || !snapshotYear) return undefined;
 
-  const year = snapshotYear + Math.max(0, quota.threshold - etcdDbMB) / etcdGrowthMB / MONTHS_PER_YEAR;
+  const year = snapshotYear + Math.max(0, threshold - etcdDbMB) / etcdGrowthMB / MONTHS_PER_YEAR;
   return year < MAX_YEAR ? `${new Date((year - EPOCH_YEAR) * MS_PER_YEAR).toISOString().slice(0, 7)}-01` : undefined;
+}
+
+/** Returns the forecast's fleet in that month, or `undefined` if the forecast ends before it. */
+export function findMeasuredQuotaFleet({current, months}: GrowthForecast): MonthlyFleetSize | undefined {
+  const date = findMeasuredQuotaDate(current);
+  return date ? months.find(({fleet}) => fleet.date.slice(0, 7) >= date.slice(0, 7))?.fleet : undefined;
+}
+
+/** Returns the size of the etcd database in MB on a date, at its measured growth. It is `undefined` without that. */
+export function projectMeasuredEtcdMB({scenario}: Plan, date: string): number | undefined {
+  const {etcdDbMB, etcdGrowthMB, snapshotYear} = scenario.ownNodes;
+  if (!etcdDbMB || !etcdGrowthMB || !snapshotYear) return undefined;
+  return etcdDbMB + etcdGrowthMB * MONTHS_PER_YEAR * Math.max(0, toDecimalYear(date) - snapshotYear);
 }
 
 /**

@@ -248,6 +248,7 @@ export function buildCostSummaryRows(
     ...totals,
     until: formatForecastDate(money.until),
     isPaid: upfront > 0,
+    buysUpfront,
     own: buysUpfront && Math.round(money.ownAtStart),
     ownEachMonth: Math.round(money.ownEachMonth),
     alreadyPaid: Math.round(money.alreadyPaid ?? 0),

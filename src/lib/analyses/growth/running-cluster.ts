@@ -3,6 +3,7 @@
 import {sum} from "d3-array";
 import {formatCount, formatList, upperFirst} from "../../common/text/format.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
+import {type BomTierId, bomTiers, includesBomTier} from "../../inputs/tiers/registry.js";
 import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
 import {hasOwnedPools, listNodePoolResizes, planInstalledNodes} from "../../model/plan/existing-design.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
@@ -68,6 +69,12 @@ export function describeRunningCluster(verdict: RunningVerdict, forecast: Growth
   return [`${nodes} ${verdict === "too-small" ? tooSmall : notRedundant}`, detail].filter(Boolean).join(". ");
 }
 
+const addedTierNames: Partial<Record<BomTierId, string>> = {
+  etcd: "dedicated etcd",
+  thanos: "Thanos",
+  fleet: "a fleet controller"
+};
+
 function describeChange({current, plan: ordered, catalog}: GrowthForecast): string {
   const installed = planInstalledNodes(current) as Plan;
   const added = ordered.management.clusters - installed.management.clusters;
@@ -78,5 +85,7 @@ function describeChange({current, plan: ordered, catalog}: GrowthForecast): stri
     const isReplaced = before.nodes > 0 && (needed.vcpu > before.vcpu || needed.memoryGiB > before.memoryGiB);
     return isReplaced ? "replace the workers" : `add ${formatCount(needed.nodes - before.nodes, "workers")}`;
   });
-  return upperFirst(formatList(changes));
+  const tiers = bomTiers.filter(({id}) => includesBomTier(ordered.bill, id) && !includesBomTier(installed.bill, id));
+  const names = tiers.flatMap(({id}) => addedTierNames[id] ?? []);
+  return upperFirst(formatList([...changes, ...(names.length ? [`add ${formatList(names)}`] : [])]));
 }

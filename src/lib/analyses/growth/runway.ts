@@ -22,11 +22,17 @@ import {isSizedForGrowth} from "../../model/plan/bom-plan.js";
 import {keepBucket, scaleBucket} from "../../model/plan/bucket-fill.js";
 import {type Capacity, type Ceiling, findCapacity, getCapacity as getPlanCapacity} from "../../model/plan/capacity.js";
 import type {Period} from "../../model/plan/periods.js";
-import {isExhausted, listResourceUses, type ResourceKind, resourceKinds} from "../../model/plan/resource-uses.js";
+import {
+  findEtcdQuotaThreshold,
+  isExhausted,
+  listResourceUses,
+  type ResourceKind,
+  resourceKinds
+} from "../../model/plan/resource-uses.js";
 import {findInstalled, hasFlexiblePools, listChoices, listNodes, runsOnKnownHosts} from "../../model/plan/stock.js";
 import type {Plan} from "../../model/plan/values.js";
 import {formatUsageOrCapacityNumber, readResource} from "../../notices/resources.js";
-import {findMeasuredQuotaDate} from "./etcd-quota.js";
+import {findMeasuredQuotaFleet} from "./etcd-quota.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 import {coversGrowth} from "./orders/schedule.js";
@@ -322,9 +328,10 @@ function findShortages(stage: Stage, isFirst: boolean, earlier: readonly Found[]
 const isQuota = ({shortage}: Found): boolean => shortage.kind === "quota";
 
 /** Moves up the etcd quota's shortage, or adds it to a stage that ends in the month `end`, if etcd outgrows the model. */
-function applyMeasuredGrowth(found: Found[], end: number, {current, months, catalog}: GrowthForecast): Found[] {
-  const date = findMeasuredQuotaDate(current);
-  const fleet = date && months.find((month) => month.fleet.date.slice(0, 7) >= date.slice(0, 7))?.fleet;
+function applyMeasuredGrowth(found: Found[], end: number, forecast: GrowthForecast): Found[] {
+  const {current, catalog} = forecast;
+  // A shortage leads to an action, and there is none unless the plan recommends a larger quota.
+  const fleet = findEtcdQuotaThreshold(current) && findMeasuredQuotaFleet(forecast);
   if (!fleet || fleet.month >= (found.find(isQuota)?.shortage.month ?? end)) return found;
 
   const shortage: CapacityShortage = {

@@ -1,6 +1,7 @@
 // Summarizes a forecast for the Orders page.
 
 import {groups, max, sort} from "d3-array";
+import {getDisplayCurrency} from "../../common/text/currency.js";
 import {getOwnedHardware} from "../../inputs/scenario/approval.js";
 import {addMonths} from "../../model/base/forecast-dates.js";
 import {findCapacity, type PoolCapacity} from "../../model/plan/capacity.js";
@@ -16,6 +17,8 @@ import {describeMigrations} from "../growth/migrations.js";
 import type {ForecastCostTotals} from "../growth/money.js";
 import {describeOrders} from "../growth/next-order.js";
 import type {OrderItem} from "../growth/orders/item.js";
+import {listApprovedOrders} from "../growth/orders/pending.js";
+import {describeMissingItems, listNewLicensePrices} from "../growth/orders/record-notes.js";
 import {getOrder} from "../growth/orders/schedule.js";
 import {buildOrderSchedule, buildOrderTable, type OrderTable} from "../growth/orders/table.js";
 import {judgeRunningCluster} from "../growth/running-cluster.js";
@@ -37,6 +40,8 @@ export interface OrdersForecast extends OrderTable {
   readonly capacity: Pick<RemainingCapacityForecast, "enough" | "months" | "shortages">;
   /** The approved forecast. It is empty if no plan is approved. */
   readonly approvedMonths: RemainingCapacityForecast["months"];
+  /** Sentences on the deliveries and prices that have changed since the approval. */
+  readonly sinceApproval: readonly string[];
   readonly capacities: OwnedCapacities;
   /** Whether the plan needs anything at its start that the user does not have. */
   readonly hasFirstOrder: boolean;
@@ -72,12 +77,21 @@ export function buildOrdersForecast(forecast: GrowthForecast): OrdersForecast {
         clusters,
         capacity: null
       })) ?? [],
+    sinceApproval: listChangesSinceApproval(forecast),
     capacities: measureOwnedHardware(forecast),
     hasFirstOrder: getOrder(forecast, 0).length > 0,
     schedule: buildOrderSchedule(forecast),
     money: forecast.money,
     annual: forecastAnnualCosts(forecast)
   };
+}
+
+function listChangesSinceApproval(forecast: GrowthForecast): string[] {
+  const latest = listApprovedOrders(forecast).at(-1);
+  if (!latest) return [];
+
+  const prices = listNewLicensePrices(latest.listItemized(), getDisplayCurrency(forecast.growth.scenario));
+  return [describeMissingItems(latest.approved), ...prices].filter(Boolean).map((sentence) => `${sentence}.`);
 }
 
 function describeUnresolvedShortages(forecast: GrowthForecast): string[] {

@@ -1,10 +1,11 @@
 // Corrects the exchange rate of a plan. Users enter amounts in the plan's currency, but a scenario stores them in USD.
 
 import type {Currency} from "../../common/text/currency.js";
+import {scaleAmounts} from "./approval-currency.js";
 import type {ScenarioInput} from "./fields.js";
 import {getInputUnit, getPriceIdUnit, showListedPrices, storeListedPrices} from "./input-units.js";
 
-/** Returns the changes that set another rate, and keep every amount that the user entered or approved as it is shown. */
+/** Returns the changes that set another rate, and keep every amount that the user entered as it is shown. */
 export function changeExchangeRate(input: ScenarioInput, before: Currency, rate: number): ScenarioInput {
   const after = {...before, rate};
   const convert = (amount: number, unit = "USD") =>
@@ -28,18 +29,6 @@ export function changeExchangeRate(input: ScenarioInput, before: Currency, rate:
     const entries = input[key]?.map((entry) => storeListedPrices(showListedPrices(entry, before), entry, after));
     if (entries?.length) changes[key] = entries;
   }
-  for (const key of ["approved", "owned"] as const)
-    if (input[key]) changes[key] = scaleAmounts(input[key], before.rate / rate);
+  if (input.owned) changes.owned = scaleAmounts(input.owned, before.rate / rate);
   return changes;
 }
-
-/** The fields of an approval and of owned hardware that are amounts in USD. */
-const amountKeys = ["upfront", "monthly", "tco", "depreciation", "upfrontPerUnit", "monthlyPerUnit"];
-
-/** Multiplies every amount in a record, including those of the approvals that it replaced. */
-const scaleAmounts = (record: unknown, factor: number): unknown =>
-  JSON.parse(
-    JSON.stringify(record, (key, value) =>
-      amountKeys.includes(key) && typeof value === "number" ? Number((value * factor).toPrecision(12)) : value
-    )
-  );

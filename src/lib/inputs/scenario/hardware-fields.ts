@@ -3,6 +3,7 @@
 import {booleanFieldConstraints, defineField, defineTextConstraints} from "./field-kinds.js";
 import {acceptLocalPrices} from "./local-prices.js";
 import {validatePoolChoices} from "./pool-choices.js";
+import {runningTierIds, validateRunningTiers} from "./running-tiers.js";
 import {validateVmSizes} from "./vm-sizes.js";
 
 export const hardwareFields = {
@@ -17,6 +18,13 @@ export const hardwareFields = {
     Give each management cluster only the chosen node pools, so that no tier moves to dedicated nodes as the fleet grows.`,
   lockedCounts: defineField("Management nodes", "Locked management clusters", defineTextConstraints(200), "")`
     Management clusters of each environment, customer or provider that has its own, in order, such as 3+2. It divides the chosen or minimum count. Locking the hardware or opening a saved plan sets it if the total alone would be divided differently.`,
+  runningTiers: defineField(
+    "Management nodes",
+    "Tiers that you already run",
+    {type: "names", maxItems: runningTierIds.length, validate: validateRunningTiers},
+    []
+  )`
+    Tiers that run beside your existing management nodes, such as thanos,etcd. They count as owned, at the size that today's fleet requires. The others are fleet and canary. Any other tier that you turn on is ordered.`,
   vmSizes: defineField(
     "Management nodes",
     "VM sizes",
@@ -29,4 +37,11 @@ export const hardwareFields = {
 };
 
 /** The settings for hardware that the user already has. On the site, only the Orders page edits them. */
-export const ownedHardwareKeys: readonly string[] = ["ownNodes", "ownHosts", "free", "owned", "approved"];
+export const ownedHardwareKeys: readonly string[] = [
+  "ownNodes",
+  "runningTiers",
+  "ownHosts",
+  "free",
+  "owned",
+  "approved"
+];

@@ -13,6 +13,7 @@ const expect =
     isValid(value) ? "" : `must have ${description} in ${path}, got ${quoteForMessage(value ?? null)}`;
 
 export const isText: Check = expect((value) => typeof value === "string" && value.length <= 200, "a short text");
+export const isLongText: Check = expect((value) => typeof value === "string" && value.length <= 2_000, "a text");
 export const isFlag: Check = expect((value) => typeof value === "boolean", "true or false");
 export const isDate: Check = expect(
   (value) => typeof value === "string" && /^\d{4}-\d\d-\d\d$/.test(value) && !Number.isNaN(Date.parse(value)),

@@ -13,6 +13,7 @@ import {
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {lacksPool} from "../../inputs/scenario/platform.js";
 import {isQuorumPool} from "../../inputs/scenario/pool-choices.js";
+import {includesBomTier} from "../../inputs/tiers/registry.js";
 import type {BomLineHardware, TraceableBomLine} from "../base/bill.js";
 import type {SizedManagementCluster} from "../cluster/size-cluster.js";
 import type {ClusterDemand} from "../design/demand.js";
@@ -140,7 +141,8 @@ function keepIfEnlarged<Pool extends NodePool>(pool: Pool, deployed: Pool | unde
 }
 
 /**
- * Keeps each deployed pool of the global tier that carries its load. A bucket has no nodes, so it is always `sized`.
+ * Keeps each deployed pool of the global tier that carries its load. A bucket has no nodes, so it is `sized`, unless a
+ * held design lacks Thanos.
  *
  * @param sized The pools that would be built today, in the order of `required`.
  */
@@ -154,6 +156,7 @@ export function carryOverGlobalTier(
   const pools = sized.flatMap((pool, index): TraceableBomLine | [] => {
     const current = deployed.globalTier.find(({id}) => id === pool.id);
     const isKept = !downsizes && isKeptService(pool, scenario);
+    if (pool.objectTB && keeps === "all" && !current && !includesBomTier(deployed.globalTier, "thanos")) return [];
     if (pool.objectTB) return isKept && current?.objectTB ? keepBucketSize(pool, current.objectTB) : pool;
     if (!current) return keeps === "all" ? [] : pool;
 

@@ -6,11 +6,13 @@ import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getOwnedHardware} from "../../inputs/scenario/approval.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
+import {getBomTierContainingRole} from "../../inputs/tiers/registry.js";
 import {createSizingContext} from "../base/context.js";
+import {hasCanaryCluster} from "../base/environments.js";
 import {hasExistingHostInventory} from "../cost/existing-hosts.js";
 import {countOwnedServers, listOtherServers, listOwnedServers} from "../cost/owned-servers.js";
 import {createPricingContext, type PricingContext} from "../cost/pricing.js";
-import {type Design, isOwnedPool, listClusters} from "../design/design.js";
+import {type Design, isOwnedPool, listClusters, type NodePool} from "../design/design.js";
 import {countSetsPerServer, findServerModel, type ListedHosts, type RegionHosts} from "../design/hosts.js";
 import {findInstalledDesign, listOwnedNodeGroups} from "../fleet/owned-pools.js";
 import {findRecordedDesign} from "../fleet/recorded-clusters.js";
@@ -24,8 +26,8 @@ import {plan} from "./plan.js";
 import type {Plan} from "./values.js";
 
 /**
- * Plans a fleet on its existing or approved nodes as they are, or returns `undefined` if it has none. Unless it is
- * recorded, the global tier is assumed to be running as planned.
+ * Plans a fleet on its existing or approved nodes as they are, or returns `undefined` if it has none. The plan has only
+ * the tiers that were entered or approved.
  */
 export const planInstalledNodes = memoize((planned: Plan): Plan | undefined => {
   const {catalog, resolved} = getPlanOrigin(planned);
@@ -33,7 +35,7 @@ export const planInstalledNodes = memoize((planned: Plan): Plan | undefined => {
   const recorded = findRecordedDesign(planned.scenario, catalog, {keepsChosenSizes: true, serverSize});
   if (recorded) {
     const serverModel = findServerModel(planned.design.hosts);
-    return plan(planned.scenario, catalog, {
+    return plan(recorded.canary ? planned.scenario : withoutCanary(planned.scenario), catalog, {
       mode: "hold",
       deployed: recorded,
       placement: recorded.subfleets,
@@ -43,10 +45,42 @@ export const planInstalledNodes = memoize((planned: Plan): Plan | undefined => {
   }
 
   // Running nodes are compared with the load, whichever method would size new ones.
-  const scenario: Scenario = {...planned.scenario, basis: "demand"};
-  const deployed = findInstalledDesign(createSizingContext(scenario, catalog, serverSize));
-  return deployed && plan(scenario, catalog, {mode: "hold", deployed, placement: deployed.subfleets, keeps: "fixed"});
+  const sized: Scenario = {...planned.scenario, basis: "demand"};
+  const scenario = sized.runningTiers.includes("canary") ? sized : withoutCanary(sized);
+  const nodes = findInstalledDesign(createSizingContext(scenario, catalog, serverSize));
+  if (!nodes) return undefined;
+
+  const hold = (deployed: Design, keeps: "all" | "fixed") =>
+    plan(scenario, catalog, {mode: "hold", deployed, placement: deployed.subfleets, keeps});
+  const withAllTiers = hold(nodes, "fixed");
+  const isRunning = (pool: NodePool) => isTierRunning(pool, scenario);
+  return withAllTiers.bill.every(isRunning) ? withAllTiers : hold(selectPools(withAllTiers.design, isRunning), "all");
 });
+
+const withoutCanary = (scenario: Scenario): Scenario =>
+  hasCanaryCluster(scenario) ? {...scenario, upgradeFirst: "part"} : scenario;
+
+/** A running cluster has a control plane and a VM manager, even if the user did not describe them. */
+function isTierRunning({role}: Pick<NodePool, "role">, {runningTiers, etcdNodes}: Scenario): boolean {
+  const {id} = getBomTierContainingRole(role);
+  if (id === "thanos" || id === "object-storage") return runningTiers.includes("thanos");
+  const isOptional = id === "fleet" || (id === "etcd" && etcdNodes === "own");
+  return !isOptional || runningTiers.includes(id);
+}
+
+function selectPools({subfleets, canary, globalTier, serverSize}: Design, isKept: (pool: NodePool) => boolean): Design {
+  return {
+    subfleets: subfleets.map((subfleet) => ({
+      ...subfleet,
+      clusters: subfleet.clusters.map((cluster) => ({...cluster, pools: cluster.pools.filter(isKept)}))
+    })),
+    ...(canary && {canary}),
+    globalTier: globalTier.filter(isKept),
+    hosted: [],
+    hosts: [],
+    serverSize
+  };
+}
 
 /** Returns the hosts that exist before anything is ordered, which are those that the user listed. */
 export function listInstalledHosts({scenario, design}: Plan): ListedHosts[] {

@@ -5,10 +5,11 @@ import {buildBom, matchWholeTotal} from "../../analyses/bom/bom.js";
 import type {GrowthForecast} from "../../analyses/growth/forecast.js";
 import type {GrowthForecastMonth} from "../../analyses/growth/forecast-month.js";
 import {locateInCloud} from "../../analyses/growth/orders/cloud-resources.js";
-import {ordersVmsBySize} from "../../analyses/growth/orders/cost-rows.js";
-import {formatScheduleRegion, listByVm, type OrderItem} from "../../analyses/growth/orders/item.js";
-import {itemizeApprovedOrders, itemizeOrder} from "../../analyses/growth/orders/itemize.js";
+import {formatScheduleRegion, isLicense, listByCapacity, type OrderItem} from "../../analyses/growth/orders/item.js";
+import {itemizeOrder} from "../../analyses/growth/orders/itemize.js";
 import {addDates} from "../../analyses/growth/orders/ledger.js";
+import {listPendingOrders} from "../../analyses/growth/orders/pending.js";
+import {describeItemSinceApproval, describeMissingItems} from "../../analyses/growth/orders/record-notes.js";
 import {findLastCoveredMonth, isPurchase, listOrders} from "../../analyses/growth/orders/schedule.js";
 import {roundToNearestCent} from "../../analyses/growth/prepayments.js";
 import {type ColumnDefinitions, rowToRecord} from "../../common/text/columns.js";
@@ -19,11 +20,8 @@ import {
   getDisplayCurrency
 } from "../../common/text/currency.js";
 import {formatCount, formatList, formatNumber, joinNotes, upperFirst} from "../../common/text/format.js";
-import {priceBookLabels} from "../../inputs/catalog/price-books.js";
-import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {addMonths, formatForecastDate} from "../../model/base/forecast-dates.js";
 import {findCalendarEnd} from "../../model/fleet/calendar.js";
-import type {Plan} from "../../model/plan/values.js";
 import {formatSizedFleet} from "../../notices/summary.js";
 import {listOrderWarnings, listPrerequisiteRows} from "../order-notes.js";
 import type {ReadableTable} from "./table.js";
@@ -45,22 +43,17 @@ interface ListRow
  */
 export function buildPurchaseList(forecast: GrowthForecast, neededBy?: string): ReadableTable {
   const {plan, catalog} = forecast;
-  const {scenario} = plan;
-  const currency = getDisplayCurrency(scenario);
-  // Without its VMs, an order on existing hosts lists the capacity to reserve for them. A chargeback is paid per VM.
-  const listsVms = ordersVmsBySize(scenario) || Boolean(forecast.money?.hasChargeback);
-  const isListed = ({kind}: OrderItem) => kind !== "vm" || listsVms;
-  const select = (items: readonly OrderItem[]) => (listsVms ? listByVm(items) : items.filter(isListed));
-  const approved = select(itemizeApprovedOrders(forecast));
-  const first = select(itemizeOrder(forecast, 0, neededBy));
+  const currency = getDisplayCurrency(plan.scenario);
+  const pending = listPendingOrders(forecast);
+  const approved = pending.flatMap(({listItemized}) => listByCapacity(listItemized()));
+  const first = listByCapacity(itemizeOrder(forecast, 0, neededBy));
   const current = [...first, ...listUnpricedPools(forecast, first)];
 
   const hasHardware = [...approved, ...first].some((item) => !isLicense(item) && item.kind !== "one-time");
   const next = listOrders(forecast)
-    .map((order) => ({...order, items: order.items.filter(isListed)}))
     .filter(({month, items}) => month > 0 && items.some((item) => item.upfront > 0 || isPurchase(item, forecast)))
     .filter(({isDue}, index) => isDue || (index === 0 && !hasHardware));
-  const later = next.flatMap(({month}) => select(itemizeOrder(forecast, month)));
+  const later = next.flatMap(({month}) => listByCapacity(itemizeOrder(forecast, month)));
   const isNextDue = next.some(({deadline}) => deadline <= forecast.growth.today);
 
   const approvalDate = max(approved, ({approval}) => approval?.date);
@@ -79,7 +72,11 @@ export function buildPurchaseList(forecast: GrowthForecast, neededBy?: string): 
       "Total approved",
       approved,
       describeApprovedFleet(forecast),
-      joinNotes(`Approved on ${approvalDate}`, !current.length && monthly)
+      joinNotes(
+        `Approved on ${approvalDate}`,
+        describeMissingItems(pending.flatMap((order) => order.approved)),
+        !current.length && monthly
+      )
     ),
     ...list(totalName, current, sizedFor, monthly),
     ...(approved.length || current.length || isNextDue
@@ -149,9 +146,7 @@ const defineColumns = ({code}: Currency): ColumnDefinitions<ListRow> => ({
   Notes: (row) => row.notes
 });
 
-const isLicense = ({kind}: OrderItem): boolean => kind === "license" || kind === "workload-license";
-
-const isUnpriced = ({priceNote}: OrderItem): boolean => priceNote === "Not priced";
+const isUnpriced = ({priceNote}: OrderItem): boolean => priceNote !== undefined && priceNote !== "Included";
 
 /** Lists the node pools for which the price book has no machine, and which the ledger therefore lacks. */
 function listUnpricedPools({plan, growth}: GrowthForecast, [other]: readonly OrderItem[]): OrderItem[] {
@@ -195,7 +190,7 @@ function listOrder(
   );
   const rows = sorted.map((row, index) => ({
     region: formatScheduleRegion(row) || "All",
-    item: nameItem(row, plan),
+    item: row.name,
     specification: upperFirst(row.specification),
     quantity: row.quantity,
     unit: row.unit,
@@ -211,14 +206,6 @@ function listOrder(
     notes: joinNotes(describeDelivery(sorted), items.some(isUnpriced) && "Excludes unpriced items", note)
   };
   return [...rows, total];
-}
-
-/** Names an item. An instance type gets its cloud's name, so that the list says whom to order from. */
-function nameItem(item: OrderItem, {scenario}: Plan): string {
-  const {kind, name, region, cloudRegion} = item;
-  if (kind === "drives") return "Hard drives";
-  const isInstance = (kind === "instance" || kind === "node") && cloudRegion !== undefined && !isUnpriced(item);
-  return isInstance ? `${priceBookLabels[getRegionPriceBookId(region, scenario)]} ${name} instance` : name;
 }
 
 /** The most that an amount may move so that its unit price is in whole cents, as on a purchase order. */
@@ -265,9 +252,10 @@ function findUnitPrice(amount: number, quantity: number, unrounded = amount): nu
 function describeItem(item: OrderItem, currency: Currency): string {
   const yearlyUsd = item.quantity * (item.yearlyUnitPrice ?? 0);
   return joinNotes(
-    isUnpriced(item) && "Not priced",
+    isUnpriced(item) && item.priceNote,
     yearlyUsd > 0 && `${formatCurrencyWithDecimals(yearlyUsd * currency.rate, currency)} per year`,
-    item.note
+    item.note,
+    describeItemSinceApproval(item, currency)
   );
 }
 

@@ -152,7 +152,7 @@ const facts: Readonly<Record<string, RegExp>> = {
   fleet: /^(fleet|provider|regionLocations|regionRtt)$/,
   growth: /^(growth|start|horizon)$/,
   prices: /^(wanPrice|ownBook|discountPercent)$|^(prices|licences|ownCosts|oneTimeCosts)\./,
-  hardware: /^(ownHosts|free|ownNodes|etcdDiskMs)$/,
+  hardware: /^(ownHosts|free|ownNodes|runningTiers|etcdDiskMs)$/,
   assumptions: /^(seriesPerCluster|podsPerMachine|measured)$|^overrides\./
 };
 

@@ -7,7 +7,7 @@ import {countNetworkEquipment, SWITCHES_PER_SERVER} from "../../bom/purchases.js
 import type {GrowthForecast} from "../forecast.js";
 import {sumQuantity} from "./describe.js";
 import type {OrderItem, Product, UndatedItem} from "./item.js";
-import {isItemOf, listPendingItems} from "./pending.js";
+import {isItemOf} from "./pending.js";
 import {renderItemText} from "./texts.js";
 
 export function listAccessories(item: OrderItem, forecast: GrowthForecast): UndatedItem[] {
@@ -38,12 +38,9 @@ export function listAccessories(item: OrderItem, forecast: GrowthForecast): Unda
     }));
 }
 
-/** Counts the servers of other models that an order's region has before it. Later approvals do not count. */
-function countOtherServers(item: OrderItem, forecast: GrowthForecast): number {
+/** Counts the servers of other models that an order's region has before it. */
+function countOtherServers(item: OrderItem, {installed}: GrowthForecast): number {
   const isOther = (product: Product) =>
     product.unit === item.unit && product.region === item.region && !isItemOf(item, product);
-  const pending = listPendingItems(forecast);
-  const later = item.approval ? pending.slice(pending.indexOf(item) + 1) : [];
-  const held = sum(forecast.installed, ({product, quantity}) => (isOther(product) ? quantity : 0));
-  return Math.max(0, held - sum(later.filter(isOther), ({quantity}) => quantity));
+  return sum(installed, ({product, quantity}) => (isOther(product) ? quantity : 0));
 }

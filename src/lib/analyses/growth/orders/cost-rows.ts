@@ -4,7 +4,7 @@ import {group, max, min} from "d3-array";
 import {exactCostSumFormula, HOURS_PER_MONTH} from "../../../common/engine/common-formulas.js";
 import {joinNotes} from "../../../common/text/format.js";
 import type {MessageParams} from "../../../common/text/message-template.js";
-import type {PriceBook} from "../../../inputs/catalog/price-books.js";
+import {type PriceBook, priceBookLabels} from "../../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import type {Scenario} from "../../../inputs/scenario/fields.js";
 import {usesBareMetalNodes} from "../../../inputs/scenario/scenario.js";
@@ -13,6 +13,7 @@ import {getHostRegion} from "../../../model/base/host-region.js";
 import {isAddedHostLine} from "../../../model/cost/added-hosts.js";
 import {findMachines, indexMonthlyPayments} from "../../../model/cost/bom-costs.js";
 import {type CostLineItem, getCostLineTermMonths} from "../../../model/cost/cost.js";
+import {isChargebackLine} from "../../../model/cost/host-shares.js";
 import {findServersOfLine} from "../../../model/cost/hosts.js";
 import {getHypervisorName} from "../../../model/cost/licenses.js";
 import {isMetered} from "../../../model/cost/metered.js";
@@ -33,7 +34,7 @@ import {type HardwarePurchase, isHardwarePurchase, listPurchases} from "../../bo
 import type {GrowthForecast} from "../forecast.js";
 import {roundToNearestCent} from "../prepayments.js";
 import {getServiceUsage, locateInCloud} from "./cloud-resources.js";
-import type {OrderItem, OrderItemKind, UndatedItem} from "./item.js";
+import {type OrderItem, type OrderItemKind, RESERVED, type UndatedItem} from "./item.js";
 import {renderItemText} from "./texts.js";
 
 export interface CostRow {
@@ -42,9 +43,6 @@ export interface CostRow {
   /** The fraction of the row that no order item has claimed. */
   unclaimed: number;
 }
-
-/** Marks capacity on existing hosts. */
-export const RESERVED = {priceNote: "Included", note: "Capacity to reserve, not a purchase"} as const;
 
 /** Returns whether a cost follows from the hardware. Any other cost is listed as in the BOM. */
 function isHardwareCost(line: CostLineItem): boolean {
@@ -87,6 +85,8 @@ export function listCostRows(plan: Plan, {catalog, periods}: GrowthForecast): Co
     const row: UndatedItem = {
       kind: attachedKinds[line.kind] ?? "service",
       ...text,
+      // An instance type gets its cloud's name, so that the list says whom to order from.
+      ...(line.kind === "compute" && {name: `${priceBookLabels[book.id]} ${text.name} instance`}),
       ...describePrice(line, monthly, text.note, scenario),
       region,
       ...(book.id !== "onprem" && cloudRegion && {cloudRegion}),
@@ -107,7 +107,7 @@ function describePrice(
   scenario: Scenario
 ): Pick<UndatedItem, "priceNote" | "note"> {
   const {kind, role} = line;
-  if (kind === "hosts" && !ordersVmsBySize(scenario)) return RESERVED;
+  if (kind === "hosts" && !ordersVmsBySize(scenario) && !isChargebackLine(line)) return RESERVED;
 
   const isFreeDisk = kind === "block" && !monthly;
   const note = joinNotes(
@@ -120,7 +120,7 @@ function describePrice(
 }
 
 /** Returns whether VMs on existing hosts come from the user's list of sizes, instead of from reserved capacity. */
-export const ordersVmsBySize = ({vmSizes}: Scenario): boolean => listCustomVmSizes(vmSizes).length > 0;
+const ordersVmsBySize = ({vmSizes}: Scenario): boolean => listCustomVmSizes(vmSizes).length > 0;
 
 /** Takes a fraction of a row, or all that is left of it. The amounts of all its parts add up to the cent. */
 export function claimShare(cost: CostRow, fraction: number): UndatedItem {

@@ -1,7 +1,9 @@
 // Defines an order item, which is a difference between the hardware of two designs.
 
 import {groups, sum} from "d3-array";
+import type {Currency} from "../../../common/text/currency.js";
 import type {orderItemKinds} from "../../../inputs/catalog/vocabulary.js";
+import type {ApprovedItem} from "../../../inputs/scenario/approval.js";
 import type {BomComponentRole} from "../../../inputs/tiers/registry.js";
 import type {FiscalPeriod} from "../fiscal-year.js";
 import {roundToNearestCent} from "../prepayments.js";
@@ -30,8 +32,11 @@ export interface Product {
   readonly unit: string;
   /** The node pool that a VM, instance or node belongs to. */
   readonly role?: BomComponentRole;
-  /** Why the product has no price: it runs on or comes with hardware that is paid for, or the price is unknown. */
-  readonly priceNote?: "Included" | "Not priced";
+  /**
+   * Why the product has no price: it runs on or comes with hardware that is paid for, or the price is unknown.
+   * An approval from an earlier release can also lack a price that the plan had.
+   */
+  readonly priceNote?: ApprovedItem["priceNote"];
   /** The size of one instance or node. */
   readonly size?: {readonly vcpu: number; readonly memoryGiB: number};
   /** The instance family that a commitment covers. */
@@ -70,7 +75,19 @@ export interface OrderItem extends Product, FiscalPeriod {
   /** The ISO date of the upfront payment, or `undefined` if that is after the planning horizon. */
   readonly paidOn: string | undefined;
   /** It is present if the item is approved but not delivered. The forecast counts such an item as owned. */
-  readonly approval?: {readonly date: string; readonly delivery: string};
+  readonly approval?: ItemApproval;
+}
+
+/** When an item was approved, and what has changed since. */
+export interface ItemApproval {
+  readonly date: string;
+  /** The delivery date at today's lead time. */
+  readonly delivery: string;
+  readonly currency?: Currency;
+  /** The part of the quantity that the user says was not delivered. */
+  readonly missing?: number;
+  /** A license's price today, in USD per unit and year, if that is not the approved price. */
+  readonly yearlyUnitPrice?: number;
 }
 
 export type UndatedItem = Product & Pick<OrderItem, "quantity" | "total" | "inVms" | "upfront" | "monthly">;
@@ -133,6 +150,11 @@ const hardwareKinds: readonly OrderItemKind[] = [
 
 export const addsHardware = ({kind, quantity}: UndatedItem): boolean => quantity > 0 && hardwareKinds.includes(kind);
 
+/** Marks capacity on existing hosts. */
+export const RESERVED = {priceNote: "Included", note: "Capacity to reserve, not a purchase"} as const;
+
+export const isLicense = ({kind}: Product): boolean => kind === "license" || kind === "workload-license";
+
 /** Returns whether a product is CPU, memory or disk on existing hosts. */
 export const isCapacity = ({kind}: Product): boolean => kind === "vcpu" || kind === "memoryGiB" || kind === "diskGiB";
 
@@ -141,6 +163,12 @@ export function listByVm(items: readonly OrderItem[]): OrderItem[] {
   return items
     .map((item) => (item.inVms ? {...item, quantity: roundQuantity(item.quantity - item.inVms)} : item))
     .filter(({quantity}) => quantity > 0);
+}
+
+/** Lists an itemized order as a purchase. A VM on existing hosts is left out, unless it has a price of its own. */
+export function listByCapacity(items: readonly OrderItem[]): OrderItem[] {
+  const isReservedVm = ({kind, priceNote}: OrderItem) => kind === "vm" && priceNote === RESERVED.priceNote;
+  return items.some(isReservedVm) ? items.filter((item) => !isReservedVm(item)) : listByVm(items);
 }
 
 /** Returns whether a product is a VM on the plan's own servers, which is created instead of ordered. */

@@ -7,33 +7,24 @@ import {joinNotes} from "../../../common/text/format.js";
 import type {CostLineItem} from "../../../model/cost/cost.js";
 import {findServersOfLine} from "../../../model/cost/hosts.js";
 import {type GrowthForecastInputs, subtractLeadTime} from "../../../model/fleet/projection.js";
-import {planInstalledNodes} from "../../../model/plan/existing-design.js";
 import type {Plan} from "../../../model/plan/plan.js";
 import {getBomTierNameForRole} from "../../bom/bom.js";
 import type {GrowthForecast} from "../forecast.js";
 import type {GrowthForecastMonth} from "../forecast-month.js";
 import {roundToNearestCent} from "../prepayments.js";
 import {listAccessories} from "./accessories.js";
-import {
-  type CostRow,
-  claimShare,
-  comesWith,
-  describesItem,
-  listCostRows,
-  measureCapacity,
-  RESERVED
-} from "./cost-rows.js";
+import {type CostRow, claimShare, comesWith, describesItem, listCostRows, measureCapacity} from "./cost-rows.js";
 import {
   formatScheduleRegion,
   isCapacity,
   isVmOnServer,
   type OrderItem,
+  RESERVED,
   roundQuantity,
   type UndatedItem
 } from "./item.js";
 import {addDates} from "./ledger.js";
-import {itemizeApprovedLicenses, itemizeLicenses} from "./license-items.js";
-import {listPendingOrders} from "./pending.js";
+import {itemizeLicenses} from "./license-items.js";
 import {getOrder} from "./schedule.js";
 
 /**
@@ -53,27 +44,6 @@ export function itemizeOrder(forecast: GrowthForecast, month: number, neededBy?:
     ...addDates(item, month, forecast.growth),
     ...findOrderDates(item, order, forecast.growth, neededBy)
   }));
-}
-
-/** Itemizes the orders that are approved but not delivered. */
-export function itemizeApprovedOrders(forecast: GrowthForecast): OrderItem[] {
-  const [{plan: first}] = forecast.periods;
-  // Approved items keep the disks that were approved, even if the plan now enlarges them.
-  const findPlan = () => (getOrder(forecast, 0).length ? (planInstalledNodes(first) ?? first) : first);
-
-  return listPendingOrders(forecast).flatMap((pending) => {
-    const {items: order, date, delivery} = pending;
-    const items = [
-      ...describeItems(order, findPlan(), forecast),
-      ...itemizeApprovedLicenses(pending, forecast),
-      ...order.flatMap((item) => listAccessories(item, forecast))
-    ];
-    return items.map((item) => ({
-      ...addDates(item, 0, forecast.growth),
-      ...findOrderDates(item, order, forecast.growth, undefined),
-      approval: {date, delivery}
-    }));
-  });
 }
 
 /** The part of a cost row that an item of the ledger accounts for. */

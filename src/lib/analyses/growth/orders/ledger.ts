@@ -99,10 +99,11 @@ function listOpeningHoldings(current: Plan, stock: Stock, first: Period): Holdin
 
   const reservations = stock.hosts.filter(({kind}) => kind === "reserved");
   // The record has no load balancers, volume performance or buckets, so they are those of the first period's fleet.
+  const atFirstPeriod = installed && planInstalledNodes(first.plan);
   const loaded =
-    installed &&
-    plan(first.plan.scenario, getPlanOrigin(current).catalog, {
-      ...planInstalledNodes(first.plan)?.constraints,
+    atFirstPeriod &&
+    plan(atFirstPeriod.scenario, getPlanOrigin(current).catalog, {
+      ...atFirstPeriod.constraints,
       bucket: first.plan.constraints.bucket
     });
   const held = loaded ? listHoldings(loaded, stock.hosts) : listCapacityHoldings(reservations, current);
@@ -165,7 +166,7 @@ export function waitForServers(items: readonly OrderItem[], approved: readonly O
   const first = [...approved, ...items].filter(
     ({kind, month, quantity}) => kind === "server" && month === 0 && quantity > 0
   );
-  const arrivals = new Map(first.map(({region, neededBy}) => [region, neededBy]));
+  const arrivals = new Map(first.map(({region, neededBy, approval}) => [region, approval?.delivery ?? neededBy]));
 
   return items.map((item) => {
     const isHosted = item.quantity > 0 && (item.kind === "management-cluster" || isVmOnServer(item));

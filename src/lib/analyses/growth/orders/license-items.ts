@@ -10,9 +10,11 @@ import type {GrowthForecast} from "../forecast.js";
 import {roundToNearestCent} from "../prepayments.js";
 import {sumQuantity} from "./describe.js";
 import type {OrderItem, UndatedItem} from "./item.js";
-import {getFirstOrder, type License, listApprovedPlatformLicenses, type PendingOrder} from "./pending.js";
+import {getFirstOrder} from "./pending.js";
 import {getOrder} from "./schedule.js";
 import {renderItemText} from "./texts.js";
+
+type License = Pick<OrderItem, "name" | "specification" | "unit" | "quantity">;
 
 function listLicenses(forecast: GrowthForecast): LicensePurchase[] {
   return listPurchases(forecast.plan, forecast.catalog, getFirstOrder(forecast)).flatMap((purchase) =>
@@ -28,14 +30,6 @@ export function itemizeLicenses(forecast: GrowthForecast, month: number): Undate
     ? listHypervisorLicenses(getOrder(forecast, month), catalog)
     : licenses.filter(({quantity}) => quantity > 0);
   return bought.map((license) => describeLicense(license, licenses, growth.settings.horizon - month, catalog));
-}
-
-export function itemizeApprovedLicenses(order: PendingOrder, forecast: GrowthForecast): UndatedItem[] {
-  const {catalog, growth} = forecast;
-  const licenses = listLicenses(forecast);
-  return [...listHypervisorLicenses(order.items, catalog), ...listApprovedPlatformLicenses(order, licenses)].map(
-    (license) => describeLicense(license, licenses, growth.settings.horizon, catalog)
-  );
 }
 
 function listHypervisorLicenses(items: readonly OrderItem[], catalog: Catalog): License[] {

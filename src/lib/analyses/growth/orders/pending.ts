@@ -1,10 +1,11 @@
 // Lists the approved orders that have not arrived yet. The forecast counts their hardware as owned, so they are shown
-// next to the ledger and are never part of it.
+// next to the ledger and are never part of it. Their rows never change: a later correction or price is noted beside them.
 
 import {max, sum} from "d3-array";
 import {MONTHS_PER_YEAR} from "../../../common/engine/common-formulas.js";
 import {memoize} from "../../../common/engine/memoize.js";
 import {isSameData} from "../../../common/engine/memoize-by-value.js";
+import {lazy} from "../../../common/engine/value.js";
 import {
   type Approval,
   type ApprovedItem,
@@ -13,73 +14,135 @@ import {
   hasRunningPools
 } from "../../../inputs/scenario/approval.js";
 import {listCustomVmSizes} from "../../../inputs/scenario/vm-sizes.js";
+import {HYPERVISOR_LICENSE_NAME} from "../../../model/cost/licenses.js";
 import {listOwnedServers} from "../../../model/cost/owned-servers.js";
 import {computeDeliveryDate} from "../../../model/fleet/projection.js";
 import {getPlanOrigin} from "../../../model/plan/origin.js";
-import type {Plan} from "../../../model/plan/plan.js";
 import {countLicenses} from "../../bom/license-counts.js";
-import {type FirstOrder, listPurchases, type Purchase} from "../../bom/purchases.js";
+import {type FirstOrder, listPurchases} from "../../bom/purchases.js";
 import type {GrowthForecast} from "../forecast.js";
 import {roundToNearestCent} from "../prepayments.js";
-import {locateInCloud} from "./cloud-resources.js";
 import {
+  isLicense,
   isUsedUp,
   isVmOnServer,
   type OrderItem,
-  type OrderItemKind,
   type Product,
   roundQuantity,
   type UndatedItem
 } from "./item.js";
 import {addDates, hasLeadTime, waitForServers} from "./ledger.js";
+import {type RecordedItem, restoreItem, restoreItemized} from "./record.js";
 import {getOrder, type Ledger, listOrders} from "./schedule.js";
 
-export interface PendingOrder extends Omit<ApprovedOrder, "order"> {
+export interface RestoredOrder {
+  readonly record: ApprovedOrder;
   /** The start of the approved plan, or the end of the lead time if that is later. */
   readonly delivery: string;
+  /** Whether the user had no hardware before this order. */
+  readonly isFirst: boolean;
+  /** The items of the ledger, as they were approved. */
+  readonly approved: readonly OrderItem[];
+  /** The same items, less what the user says was not delivered. */
   readonly items: readonly OrderItem[];
+  /** The purchase list, as it was approved. */
+  readonly listItemized: () => OrderItem[];
 }
 
-/** Lists the approved orders whose delivery date has not passed, oldest first. An undated order counts as delivered. */
-export const listPendingOrders = memoize((ledger: Ledger): PendingOrder[] => {
-  const {scenario, today} = ledger.growth;
-  const {approved} = scenario;
-  if (!approved || approved.isUndated) return [];
-
-  const listsOtherServers = !isSameData(listOwnedServers(scenario), listOwnedServers({...scenario, ownHosts: {}}));
-  const isCorrected = listsOtherServers || getOwnedHardware(scenario) !== approved.design;
-  return [...(approved.undelivered ?? []), approved].flatMap(({date, start, order, licenses, isFirst}) => {
-    const restored = order.map((item) => repriceLicense(restoreItem(item, approved, ledger.current), ledger));
-    const arrival = restored.some(hasLeadTime) ? computeDeliveryDate({...scenario, priceBook: "onprem"}, date) : date;
-    const delivery = max([arrival, start]) ?? start;
-    const items = (isCorrected ? restored.flatMap((item) => applyCorrection(item, ledger)) : restored).map(
-      (item): OrderItem => ({...addDates(item, 0, {...ledger.growth, start, today: date}), approval: {date, delivery}})
-    );
-    if (today > delivery || !items.some((item) => item.quantity > 0 && !isVmOnServer(item))) return [];
-    return {
-      date,
-      start,
-      delivery,
-      items: waitForServers(items),
-      isFirst: isFirst ?? startsEmpty(approved, restored),
-      ...(licenses && {licenses})
-    };
-  });
+/** Lists the latest approved order, after the earlier ones that had not arrived when it was approved. */
+export const listApprovedOrders = memoize((ledger: Ledger): RestoredOrder[] => {
+  const {approved} = ledger.growth.scenario;
+  const {undelivered = [], ...latest} = approved ?? {};
+  return approved
+    ? [...undelivered, latest as ApprovedOrder].map((order) => restoreOrder(order, approved, ledger))
+    : [];
 });
+
+/** Lists the approved orders whose delivery date has not passed, oldest first. An undated order counts as delivered. */
+export function listPendingOrders(ledger: Ledger): RestoredOrder[] {
+  const {scenario, today} = ledger.growth;
+  if (scenario.approved?.isUndated) return [];
+  return listApprovedOrders(ledger).filter(
+    ({delivery, items}) => today <= delivery && items.some((item) => item.quantity > 0 && !isVmOnServer(item))
+  );
+}
 
 export const listPendingItems = (ledger: Ledger): OrderItem[] => listPendingOrders(ledger).flatMap(({items}) => items);
 
-export type License = Pick<ApprovedItem, "name" | "specification" | "unit" | "quantity">;
+function restoreOrder(record: ApprovedOrder, approved: Approval, ledger: Ledger): RestoredOrder {
+  const {growth, current} = ledger;
+  const {scenario} = growth;
+  const {date, start, currency} = record;
+  const restore = (item: ApprovedItem) => restoreItem(item, approved, current);
+  const restored = record.order.map(restore);
+  const arrival = restored.some(hasLeadTime) ? computeDeliveryDate({...scenario, priceBook: "onprem"}, date) : date;
+  const delivery = max([arrival, start]) ?? start;
 
-/**
- * Lists the platform licenses of an approved order. An approval from before 0.6.0 records none. If it is the first, it
- * bought all that the user has.
- */
-export function listApprovedPlatformLicenses(order: PendingOrder, purchases: readonly Purchase[]): readonly License[] {
-  const isOwned = ({kind, owned}: Purchase) =>
-    owned > 0 && (kind === "management-license" || kind === "workload-license");
-  const owned = order.isFirst ? purchases.filter(isOwned) : [];
-  return order.licenses ?? owned.map((license) => ({...license, quantity: license.owned}));
+  const listsOtherServers = !isSameData(listOwnedServers(scenario), listOwnedServers({...scenario, ownHosts: {}}));
+  const isCorrected = listsOtherServers || getOwnedHardware(scenario) !== approved.design;
+  const missing = restored.map((item) => {
+    const known = item.missing ?? 0;
+    return known + (isCorrected ? countMissing(subtract(item, known), ledger) : 0);
+  });
+
+  const toOrderItem = ({missing: _, ...item}: RecordedItem, lacks = 0): OrderItem => {
+    const yearlyUnitPrice = findNewLicensePrice(item, ledger);
+    return {
+      ...addDates(item, 0, {...growth, start, today: date}),
+      ...item,
+      approval: {
+        date,
+        delivery,
+        ...(currency && {currency}),
+        ...(lacks && {missing: lacks}),
+        ...(yearlyUnitPrice !== undefined && {yearlyUnitPrice})
+      }
+    };
+  };
+  const dated = restored.map((item, index) => toOrderItem(item, missing[index]));
+  const items = record.itemized ? dated : waitForServers(dated);
+  const paysPerVm = listCustomVmSizes(scenario.vmSizes).length > 0;
+
+  return {
+    record,
+    delivery,
+    isFirst: record.isFirst ?? startsEmpty(approved, restored),
+    approved: items,
+    items: items.map((item) => subtract(item, item.approval?.missing ?? 0)).filter(({quantity}) => quantity),
+    listItemized: lazy(() => restoreItemized(record, restore, paysPerVm).map((item) => toOrderItem(item)))
+  };
+}
+
+function subtract<Item extends UndatedItem>(item: Item, missing: number): Item {
+  if (!missing) return item;
+  const quantity = roundQuantity(item.quantity - missing);
+  const scale = (usd: number) => roundToNearestCent((usd * quantity) / item.quantity);
+  const total = item.total && roundQuantity(item.total - missing);
+  return {...item, quantity, total, upfront: scale(item.upfront), monthly: scale(item.monthly)};
+}
+
+/** Counts what the user removed from an approved item, which the ledger orders again. A release can be missing too. */
+function countMissing(item: UndatedItem, {installed}: Ledger): number {
+  if (isUsedUp(item)) return 0;
+
+  const held = sum(installed, ({product, quantity}) => (isItemOf(item, product) ? quantity : 0));
+  if (item.quantity < 0) return held > (item.total ?? 0) ? item.quantity : 0;
+  return Math.max(0, Math.min(item.quantity, roundQuantity((item.total ?? item.quantity) - held)));
+}
+
+const listTodaysPurchases = memoize((ledger: Ledger) =>
+  listPurchases(ledger.plan, getPlanOrigin(ledger.current).catalog)
+);
+
+/** A license is a subscription, so the TCO uses today's price. Returns that price if it is not the recorded one. */
+function findNewLicensePrice(item: UndatedItem, ledger: Ledger): number | undefined {
+  if (!isLicense(item)) return undefined;
+
+  const {unitPrice} =
+    listTodaysPurchases(ledger).find(({name, unit}) => name === item.name && unit === item.unit) ?? {};
+  const recorded = item.quantity * (item.yearlyUnitPrice ?? 0) || MONTHS_PER_YEAR * item.monthly;
+  // A smaller difference comes from rounding the monthly amount.
+  return unitPrice !== undefined && Math.abs(item.quantity * unitPrice - recorded) >= 1 ? unitPrice : undefined;
 }
 
 /**
@@ -87,26 +150,16 @@ export function listApprovedPlatformLicenses(order: PendingOrder, purchases: rea
  * plane's priced licenses, and excludes running costs such as power, which nobody orders.
  */
 export function listApprovedCharges(ledger: Ledger): OrderItem[] {
-  return listPendingOrders(ledger).flatMap((order) => {
-    const purchases = listPurchases(ledger.plan, getPlanOrigin(ledger.current).catalog);
-    const {date, start, delivery, items} = order;
-    const licenses = listApprovedPlatformLicenses(order, purchases).flatMap(({name, specification, unit, quantity}) => {
-      const {kind, unitPrice} = purchases.find((other) => other.name === name && other.unit === unit) ?? {};
-      if (kind !== "management-license" || !unitPrice) return [];
-
-      const monthly = roundToNearestCent((unitPrice * quantity) / MONTHS_PER_YEAR);
-      const license = {name, specification, unit, quantity, region: "", total: undefined, upfront: 0, monthly};
-      const dated = addDates({...license, kind: "license"}, 0, {...ledger.growth, start, today: date});
-      return {...dated, approval: {date, delivery}};
-    });
-    return [...items.map((item) => (isBilledMonthly(item, ledger) ? item : {...item, monthly: 0})), ...licenses];
+  return listPendingOrders(ledger).flatMap(({approved, listItemized}) => {
+    const paysPerVm = listItemized().some(({kind, monthly}) => (kind === "vm" || kind === "node") && monthly > 0);
+    const isBilled = ({kind, cloudRegion}: OrderItem) =>
+      cloudRegion !== undefined || kind === "license" || (paysPerVm && kind !== "server" && kind !== "drives");
+    const licenses = listItemized().filter(
+      ({kind, name, monthly, approval}) =>
+        kind === "license" && name !== HYPERVISOR_LICENSE_NAME && (monthly || approval?.yearlyUnitPrice)
+    );
+    return [...approved.map((item) => (isBilled(item) ? item : {...item, monthly: 0})), ...licenses];
   });
-}
-
-/** On premises, only licenses and VMs from the user's list of sizes are. Other monthly amounts are running costs. */
-function isBilledMonthly({kind, cloudRegion}: OrderItem, {growth}: Ledger): boolean {
-  if (cloudRegion !== undefined || kind === "license") return true;
-  return kind !== "server" && kind !== "drives" && listCustomVmSizes(growth.scenario.vmSizes).length > 0;
 }
 
 /** Returns whether an item is a product. An item from before 0.6.0 has no node pool, and a shorter specification. */
@@ -118,70 +171,6 @@ export function isItemOf(item: Product, product: Product): boolean {
     (!item.role || item.role === product.role) &&
     `, ${product.specification},`.includes(`, ${item.specification},`)
   );
-}
-
-/** Leaves out what the user removed from the approved hardware, because the ledger orders that again. */
-function applyCorrection(item: UndatedItem, {installed}: Ledger): UndatedItem | [] {
-  if (isUsedUp(item)) return item;
-
-  const held = sum(installed, ({product, quantity}) => (isItemOf(item, product) ? quantity : 0));
-  if (item.quantity < 0) return held > (item.total ?? 0) ? [] : item;
-
-  const missing = (item.total ?? item.quantity) - held;
-  if (missing <= 0) return item;
-
-  const quantity = roundQuantity(item.quantity - missing);
-  const scale = (usd: number) => roundToNearestCent((usd * quantity) / item.quantity);
-  return quantity > 0
-    ? {...item, quantity, total: held, upfront: scale(item.upfront), monthly: scale(item.monthly)}
-    : [];
-}
-
-/** A license is a subscription, so a price that is entered after an approval corrects it, as it does the TCO. */
-function repriceLicense(item: UndatedItem, {current}: Ledger): UndatedItem {
-  if (item.kind !== "license") return item;
-  const {unitPrice} =
-    listPurchases(current, getPlanOrigin(current).catalog).find(({kind}) => kind === "hypervisor-license") ?? {};
-  if (!unitPrice) return item;
-
-  const {priceNote: _, ...priced} = item;
-  return {...priced, monthly: roundToNearestCent((unitPrice * item.quantity) / MONTHS_PER_YEAR)};
-}
-
-/** Completes a recorded item. One from before 0.6.0 has only its name, quantity and upfront price. */
-function restoreItem(item: ApprovedItem, {design}: Approval, plan: Plan): UndatedItem {
-  const [, vcpu, memoryGiB] = /([\d.]+) vCPU ([\d.]+) GiB RAM/.exec(item.specification.replaceAll(",", "")) ?? [];
-  const kind = item.kind ?? inferKind(item);
-  const restored = {
-    total: undefined,
-    monthly: 0,
-    ...item,
-    kind,
-    ...(vcpu && {size: {vcpu: Number(vcpu), memoryGiB: Number(memoryGiB)}})
-  };
-  if (item.kind) return restored;
-
-  if (kind === "server") return {...restored, total: design.hosts.find(({region}) => region === item.region)?.count};
-  const isInCloud = ["instance", "volume", "service", "commitment"].includes(kind);
-  return isInCloud ? {...restored, ...locateInCloud(item.region, plan)} : restored;
-}
-
-const kindsByUnit = new Map<string, OrderItemKind>([
-  ["servers", "server"],
-  ["hosts", "server"],
-  ["sets", "drives"],
-  ["cores", "license"],
-  ["instances", "instance"],
-  ["VMs", "vm"],
-  ["nodes", "node"],
-  ["TB", "objectTB"]
-]);
-
-function inferKind({name, specification, unit}: ApprovedItem): OrderItemKind {
-  if (specification === "Cost that you entered") return "one-time";
-  if (unit === "vCPU") return name === "CPU" ? "vcpu" : "commitment";
-  if (unit === "GiB") return name === "RAM" ? "memoryGiB" : name === "Disk" ? "diskGiB" : "volume";
-  return kindsByUnit.get(unit) ?? "service";
 }
 
 function startsEmpty({ownedBefore, design}: Approval, items: readonly UndatedItem[]): boolean {
