@@ -105,7 +105,7 @@ function assertFileSize(bytes: number, maxBytes: number): void {
 }
 
 /** Copies text to the clipboard. Returns a confirmation message, or instructions if the browser blocks access. */
-async function copyToClipboard(text: string, subject: string): Promise<string> {
+export async function copyToClipboard(text: string, subject: string): Promise<string> {
   try {
     await navigator.clipboard.writeText(text);
     return `${subject} copied.`;

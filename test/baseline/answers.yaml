@@ -580,13 +580,12 @@
     - The largest management cluster requires 23,040 addresses, three per machine. Networks must not overlap.
     - "Use VPNs or leased lines. Do not stretch etcd across these links: the round-trip time between members should stay within 10 ms."
     - Options include Argo CD ApplicationSets, Rancher Fleet and custom tooling.
-    - Create one ApplicationSet with an entry per management cluster.
     - Use Vault or External Secrets. Keep each region's credentials in that region.
-    - Deploy 2 management clusters. Use the sizes in the BOM. The largest has 3 control plane nodes with at least 4 vCPU and 16 GiB each.
+    - The plan has 2 management clusters. Use the sizes in the BOM. The largest has 3 control plane nodes with at least 4 vCPU and 16 GiB each.
     - Set the provider endpoint, storage classes, networks and image registries.
     - Create up to 50 clusters in each region (us-east-1 and eu-west-1). Check health after each batch.
     - Label every alert with its region, and route all alerts centrally.
-    - Simulate a management cluster failure, a fleet controller failure and an isolated region. Workload clusters keep running, but are not reconciled. The Layouts page shows the impact of each failure.
+    - Simulate a management cluster failure and an isolated region. Workload clusters keep running, but are not reconciled. The Layouts page shows the impact of each failure.
   checks:
     - Backplane capacity exceeds the combined bandwidth of the nodes.
     - The largest management cluster requires 23,040 addresses, three per machine.
@@ -894,19 +893,15 @@
     - 1 management cluster manages 150 workload clusters
   rollout: "Creating 164 clusters takes 3.3 h. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: estimated controller throughput (16 min) and control plane CPU (13 min). A fleet upgrade takes between 3.3 h and 8.2 h, so it may overrun the 8-hour window. Time estimates assume that Azure provisions 10 machines at a time and takes 2 min per machine (range: 2 min to 5 min). You can change both values in Settings."
   steps:
-    - This plan has 1 management cluster and 1 shard per management cluster. Each shard requires its own set of controllers in a separate namespace. CAPX cannot be sharded.
-    - Use one namespace per shard, because --namespace accepts only one value. Owner, tier and region labels are useful for operators and policies, but do not divide work among controllers.
     - Put the API servers behind a load balancer that tolerates a node failure. Keep the round-trip time between etcd members within 10 ms.
     - Set the quota to 8 GiB, the heartbeat interval to 100 ms and the election timeout to 1,000 ms. Keep the default snapshot count and compaction settings.
     - "3 control plane nodes (at least 6 vCPU and 21 GiB each) and 5 workers. Total: 86 nodes, 1,286 vCPU and 5,135 GiB RAM."
-    - Run this test before you install etcd, never on a live etcd node. Like etcd, it writes sequentially and calls fdatasync after each write. The targets are 500 IOPS and a WAL fsync p99 below 10 ms.
-    - Deploy 1 set of controllers per management cluster. Each additional set runs in a separate namespace, with its own --namespace flag and lease. Only one set serves the webhooks.
+    - Run this test before you install etcd, never on a live etcd node. Like etcd, it writes sequentially and calls fdatasync after each write. The targets are 500 sequential IOPS and a WAL fsync p99 below 10 ms.
     - Create a FlowSchema that matches the controllers' service accounts and all Cluster API groups. Assign it a priority level with more seats than the controllers had before.
-    - Stop the controllers of one shard. Confirm that only the clusters in that shard are no longer reconciled.
     - Create 164 clusters. Use batches of 10 and 50, smallest first. This takes 12 batches and 4.28 h, including pauses.
     - Track reconcile p99 by controller and namespace, up to 984 machines.
     - Use Loki or EFK, with a retention period that fits your budget.
-    - Show the status of your 164 clusters, resource usage per shard and the 10 slowest reconciles.
+    - Show the status of your 164 clusters, resource usage and the 10 slowest reconciles.
   checks:
     - Backplane capacity exceeds the combined bandwidth of the nodes.
     - The largest management cluster requires 2,952 addresses, three per machine.

@@ -34,7 +34,7 @@ describe("operations checklists", () => {
     };
     expect(length(10)).toEqual(["Action plan: Small scale tier (4 weeks)", 3, 11]);
     expect(length(60)).toEqual(["Action plan: Medium scale tier (8 weeks)", 4, 13]);
-    expect(length(300)).toEqual(["Action plan: Large scale tier (10 weeks)", 5, 14]);
+    expect(length(300)).toEqual(["Action plan: Large scale tier (10 weeks)", 5, 10]);
     expect(length(1_000)).toEqual(["Action plan: XL scale tier (12 weeks)", 4, 12]);
     expect(length(5_000)).toEqual(["Action plan: Extreme scale tier (8 months)", 4, 11]);
   });
@@ -44,11 +44,20 @@ describe("operations checklists", () => {
       "5 control plane nodes (at least 16 vCPU and 64 GiB each) and 12 workers. Total: 22 nodes, 360 vCPU and 1,360 GiB RAM."
     );
     expect(stepText({clusters: 300, machines: 6_000, basis: "guide"}, "large-2/disks")).toContain(
-      "500 IOPS and a WAL fsync p99 below 5 ms"
+      "500 sequential IOPS and a WAL fsync p99 below 5 ms"
     );
-    expect(stepText({clusters: 300, machines: 6_000, basis: "guide"}, "large-1/sharding")).toContain(
-      "1 management cluster and 1 shard per management cluster"
+    expect(stepText({clusters: 300, layout: "sharded", provider: "metal3"}, "large-1/sharding")).toMatch(
+      /1 management cluster and \d+ shards per management cluster/
     );
+  });
+
+  test("name no tier that the plan lacks", () => {
+    for (const clusters of [20, 60, 300, 1_000, 5_000]) {
+      const input: ScenarioInput = {clusters, layout: "multi", fleetController: false, etcdNodes: "shared"};
+      const texts = listGroups(input).map(({title}) => title);
+      texts.push(...listSteps(input).map(({title, text}) => `${title}: ${text}`));
+      expect(texts.filter((text) => /shard|fleet controller|Thanos|etcd cluster|a hub/i.test(text))).toEqual([]);
+    }
   });
 
   test("have no unresolved placeholders in any layout", () => {

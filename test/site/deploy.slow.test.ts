@@ -22,6 +22,21 @@ describe("the Deploy page", () => {
     expect(problems).toEqual([]);
   });
 
+  test("opens a running cluster with its changes, which copy as Markdown", async () => {
+    const nodes = "controlPlanes:3,controlPlaneVcpu:8,controlPlaneGiB:32,workers:6,workerVcpu:8,workerGiB:32";
+    const {page, problems} = await visit(`pages/configuration?clusters=300&ownNodes=${nodes}`);
+    await page.getByRole("cell", {name: "6 × 8 vCPU, 32 GiB RAM"}).waitFor();
+    const sections = await page.locator("#observablehq-main h2:visible").allTextContents();
+    expect(sections.slice(0, 2)).toEqual(["Changes", "Scale test checklist"]);
+
+    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    await page.getByRole("button", {name: "Copy as Markdown"}).click();
+    await expect
+      .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+      .toContain("| 6 × 8 vCPU, 32 GiB RAM |");
+    expect(problems).toEqual([]);
+  });
+
   test("lets the user select files, download them as a ZIP and check a pasted manifest", async () => {
     const {page, problems} = await visit("pages/configuration?clusters=8&provider=vsphere&platform=cluster-api", {
       folded: false

@@ -99,7 +99,15 @@ describe.each(sampleCases(releases))("a browser that used release %s", (release)
 
     const listChecked = () =>
       page.locator(".step-list :checked").evaluateAll((boxes) => boxes.map((box) => box.getAttribute("value")).sort());
-    await expect.poll(listChecked, slow).toEqual(JSON.parse(completed));
+    // These releases listed steps for shards, which this plan lacks. Their progress stays in storage.
+    const isForShards = (id: string) => /^large-\d\/(sharding|namespaces|deploy|isolation)$/.test(id);
+    await expect.poll(listChecked, slow).toEqual(JSON.parse(completed).filter((id: string) => !isForShards(id)));
+
+    await page.locator('.step-list [value="large-4/create"]').dblclick();
+    const [, saved = ""] =
+      (await page.evaluate(() => Object.entries(localStorage))).find(([key]) => key.startsWith("headroom.ticks.")) ??
+      [];
+    expect(JSON.parse(saved).sort()).toEqual(JSON.parse(completed));
     expect(problems).toEqual([]);
   });
 });

@@ -12,14 +12,17 @@ import {dimElementWhenStale, el} from "../dom.js";
 import {renderCopyableCode} from "../files.js";
 import {readBrowserStorage, writeBrowserStorage} from "../state/browser-storage.js";
 import {renderExplainableNumber} from "../table.js";
+import {countNewClusters, findDeployed} from "./change-sheet.js";
 
 type Step = ChecklistPhase["steps"][number];
 
 /** The titles of the checklist groups that the user has expanded, so that they stay open after a re-render. */
 const openGroups = new Set<string>();
 
-/** Lays out the phases of a rollout side by side, in order. */
-export function renderRolloutPhaseChecklists(groups: readonly ChecklistPhase[], bomPlan: BomPlan): HTMLElement {
+/** Lays out the phases of a rollout side by side, in order. Returns "" if no management cluster is new. */
+export function renderRolloutPlan(groups: readonly ChecklistPhase[], bomPlan: BomPlan): HTMLElement | string {
+  if (!countNewClusters(bomPlan)) return "";
+
   const phases = groups.map((group) => {
     const {list, progress} = stepList(group, bomPlan);
     return el(
@@ -30,7 +33,8 @@ export function renderRolloutPhaseChecklists(groups: readonly ChecklistPhase[], 
       list
     );
   });
-  return dimElementWhenStale(el("div", "phases", phases));
+  const title = findDeployed(bomPlan) ? "Rollout plan for a new management cluster" : "Rollout plan";
+  return el("section", "card", el("h2", "", title), dimElementWhenStale(el("div", "phases", phases)));
 }
 
 /** Renders a checklist as collapsible groups of steps. Each group's summary shows its title and progress. */

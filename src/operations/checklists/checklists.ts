@@ -9,7 +9,7 @@ import type {Catalog, OperationsTables} from "../../lib/inputs/catalog/tables.js
 import {usesThanos} from "../../lib/model/fleet/size-fleet.js";
 import type {BomPlan} from "../../lib/model/plan/bom-plan.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
-import {createChecklistPlaceholderResolver} from "./values.js";
+import {createChecklistPlaceholderResolver, hasFleetController} from "./values.js";
 
 /** One task in a checklist. */
 interface ChecklistStep {
@@ -73,7 +73,10 @@ export function buildScalingChecklists(bomPlan: BomPlan, tables: OperationsTable
 const featureTests: Readonly<Record<(typeof checklistStepConditionIds)[number], (plan: Plan) => boolean>> = {
   "own-control-plane": ({scenario}) => !scenario.managedControlPlane,
   "several-regions": ({scenario}) => scenario.regions.length > 1,
-  thanos: usesThanos
+  thanos: usesThanos,
+  shards: ({management}) => management.shards > 1,
+  "fleet-controller": hasFleetController,
+  hierarchy: ({management}) => management.layout === "hierarchical"
 };
 
 function appliesTo(plan: Plan, {provider, needs}: Pick<ChecklistStepRow, "provider" | "needs">): boolean {

@@ -8,6 +8,7 @@ import type {MessageParamValue} from "../../lib/common/text/message-template.js"
 import {getModelParameterRow, getRowById} from "../../lib/inputs/catalog/lookup.js";
 import type {Catalog, OperationsTables} from "../../lib/inputs/catalog/tables.js";
 import type {BomComponentRole} from "../../lib/inputs/catalog/vocabulary.js";
+import {getBomTierContainingRole} from "../../lib/inputs/tiers/registry.js";
 import {
   filterBomLinesByQuery,
   formatBomLineFilterQuery,
@@ -62,6 +63,8 @@ function buildNamedValues(
     ifSeveral: management.clusters > 1,
     ifOwn: !scenario.managedControlPlane,
     ifManaged: scenario.managedControlPlane,
+    ifShards: management.shards > 1,
+    ifFleetController: hasFleetController(plan),
     get ifReceive() {
       return listFleetMetricsSites({plan, catalog}).some(({receive}) => receive);
     },
@@ -76,6 +79,9 @@ function buildNamedValues(
     }
   };
 }
+
+export const hasFleetController = ({bill}: Plan): boolean =>
+  bill.some(({role}) => getBomTierContainingRole(role).id === "fleet");
 
 function expandPath(template: string, plan: Plan): string {
   const {selectedClusterId, binding, bill, scenario} = plan;

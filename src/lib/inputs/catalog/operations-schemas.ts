@@ -41,7 +41,14 @@ const managedScopes = ["clusters", "management", "none"] as const;
 const quotaRemedies = ["ask", "account", "resync"] as const;
 
 /** The plan features that a checklist step can depend on, such as a self-managed control plane. */
-export const checklistStepConditionIds = ["own-control-plane", "several-regions", "thanos"] as const;
+export const checklistStepConditionIds = [
+  "own-control-plane",
+  "several-regions",
+  "thanos",
+  "shards",
+  "fleet-controller",
+  "hierarchy"
+] as const;
 const requiredFeaturesSchema = idListCellSchema.pipe(z.array(enumCellSchema(checklistStepConditionIds)));
 
 const emptyOrOneOf = <const T extends readonly [string, ...string[]]>(values: T) =>

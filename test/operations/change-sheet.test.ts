@@ -1,0 +1,109 @@
+// Checks that the change sheet takes a running or approved management cluster to its plan.
+
+import {describe, expect, test} from "vitest";
+import {approvePlan} from "../../src/lib/analyses/growth/approve.js";
+import {forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
+import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
+import {formatChangesAsMarkdown, listChanges} from "../../src/operations/change-sheet/change-sheet.js";
+import {planDeployedNodes} from "../../src/operations/change-sheet/deployed.js";
+import {getCatalog} from "../sizing-properties/fleets.js";
+import {tables} from "../support/config-context.js";
+
+const JANUARY = "2027-01-15";
+const JULY = "2027-07-15";
+
+const forecast = (input: ScenarioInput, today: string) => forecastGrowth(input, getCatalog(input), today);
+const approve = (input: ScenarioInput, today = JANUARY) => ({...input, ...approvePlan(forecast(input, today))});
+
+function listRows(input: ScenarioInput, today: string) {
+  const {bomPlan, catalog} = forecast(input, today);
+  const deployed = planDeployedNodes(bomPlan, today);
+  return deployed && listChanges(deployed, {bomPlan, catalog, tables});
+}
+
+const fleet: ScenarioInput = {clusters: 60, machinesPerCluster: 20, growthPercent: 0};
+const ownNodes = {controlPlanes: 3, controlPlaneVcpu: 8, controlPlaneGiB: 32, workers: 6, workerVcpu: 8, workerGiB: 32};
+
+describe("a new installation", () => {
+  test("has no change sheet until its approved order is delivered", () => {
+    expect(listRows(fleet, JANUARY)).toBeUndefined();
+    expect(listRows(approve(fleet), JANUARY)).toBeUndefined();
+    expect(listRows(approve(fleet), JULY)).toEqual([]);
+  });
+
+  test("has nothing to change while it follows its forecast", () => {
+    expect(listRows({...approve({...fleet, clusters: 400, growthPercent: 20}), clusters: 438}, JULY)).toEqual([]);
+  });
+});
+
+describe("an approved plan", () => {
+  test("lists the faster etcd disks that a larger fleet needs", () => {
+    expect(listRows({...approve(fleet), clusters: 140}, JULY)).toContainEqual(
+      expect.objectContaining({
+        What: "Control plane with etcd: disk target",
+        Now: expect.stringMatching(/^500 IOPS/),
+        Planned: expect.stringMatching(/^1,200 IOPS/)
+      })
+    );
+  });
+
+  test("lists only the flags that the approved fleet did not need", () => {
+    const listFlags = (input: ScenarioInput) => listRows(input, JULY)?.filter(({What}) => What.startsWith("--"));
+    const approved = approve({...fleet, provider: "vsphere", clusters: 400});
+    expect(listFlags(approved)).toEqual([]);
+    expect(listFlags({...approved, clusters: 1_100})).toContainEqual(
+      expect.objectContaining({What: "--vspherevm-concurrency on capv-controller-manager", Now: "10 (default)"})
+    );
+  });
+
+  test("creates the pools and the bucket of a tier that was turned on, also once that is approved", () => {
+    const withThanos = {...approve(fleet), centraliseMetrics: true};
+    const rows = listRows(withThanos, JULY);
+    expect(rows?.map(({Action}) => Action)).toEqual(expect.arrayContaining(["Create the pool", "Create the bucket"]));
+    expect(listRows(approve(withThanos, JULY), JULY)).toEqual(rows);
+    expect(listRows(approve(withThanos, JULY), "2028-01-15")).toEqual([]);
+  });
+});
+
+describe("a running cluster", () => {
+  test("gets the workers that the BOM adds", () => {
+    const input = {...fleet, clusters: 300, ownNodes};
+    const workers = Number(forecast(input, JANUARY).plan.bill.find(({role}) => role === "platform")?.nodes.plan);
+    expect(workers).toBeGreaterThan(7);
+    expect(listRows(input, JANUARY)).toContainEqual(
+      expect.objectContaining({
+        Now: "6 × 8 vCPU, 32 GiB RAM",
+        Planned: `${workers} × 8 vCPU, 32 GiB RAM`,
+        Action: `Add ${workers - 6} nodes`
+      })
+    );
+  });
+
+  test("compares its flags with the defaults", () => {
+    expect(listRows({...fleet, clusters: 300, ownNodes, syncPeriodMin: 30}, JANUARY)).toContainEqual(
+      expect.objectContaining({What: "--sync-period on capi-controller-manager", Now: "10m (default)", Planned: "30m"})
+    );
+  });
+
+  test("is not assumed to have a tier that was only turned on", () => {
+    const rows = listRows({...fleet, ownNodes, centraliseMetrics: true}, JANUARY);
+    expect(rows).toContainEqual(
+      expect.objectContaining({What: "Thanos Query", Now: "None", Action: "Create the pool"})
+    );
+    expect(
+      listRows({...fleet, ownNodes, centraliseMetrics: true, runningTiers: ["thanos"]}, JANUARY)
+    ).not.toContainEqual(expect.objectContaining({What: "Thanos Query"}));
+  });
+});
+
+test("the Markdown keeps the user's names as text", () => {
+  const change = {Where: "a|b", What: "<b>", Now: "None", Planned: "3", Action: "Create the pool"};
+  expect(formatChangesAsMarkdown("*Plan*", [change]).split("\n")).toEqual([
+    String.raw`## \*Plan\*`,
+    "",
+    "| What | Where | Now | Planned | Action |",
+    "| --- | --- | --- | --- | --- |",
+    String.raw`| \<b\> | a\|b | None | 3 | Create the pool |`,
+    ""
+  ]);
+});
