@@ -7,7 +7,7 @@ import {
   describeExistingNodes,
   isFirstOrderLineId
 } from "../lib/analyses/bom/bom.js";
-import {type BomColumn, bomCostColumns, bomHardwareColumns} from "../lib/analyses/bom/columns.js";
+import {type BomColumn, bomCostColumns, bomHardwareColumns, bomTargetColumns} from "../lib/analyses/bom/columns.js";
 import {
   type BomGroup,
   type BomGrouping,
@@ -180,9 +180,14 @@ export function renderBomTable(view: CurrentAndBaselinePlans, by: BomGrouping): 
     return el("tr", "quiet removed", labels, renderCells(noTotals, group, undefined, createEmptyCells(2)));
   });
 
-  const targets = targetHeadings.map((text) => el("th", {scope: "col", class: "numeric"}, text));
+  const targets = bomTargetColumns.map(({heading}) => el("th", {scope: "col", class: "numeric"}, heading));
   const head = el("tr", "", renderLabelHeadings(by), renderHeadings(targets));
-  const totals = renderCells(sumBomLines(bom.lines), sumBomLines(before.lines), "", createEmptyCells(2));
+  const totals = renderCells(
+    sumBomLines(bom.lines),
+    sumBomLines(before.lines),
+    "",
+    createEmptyCells(bomTargetColumns.length)
+  );
   const totalRow = el("tr", "", el("th", {scope: "row"}, "Total"), createEmptyCells(by === "line" ? 2 : 1), totals);
 
   const table = el("table", "", el("thead", "", head), el("tbody", "", rows, removedRows), el("tfoot", "", totalRow));
@@ -190,8 +195,6 @@ export function renderBomTable(view: CurrentAndBaselinePlans, by: BomGrouping): 
     el("div", {class: `table stacks bom by-${by}`, role: "region", "aria-label": `BOM by ${by}`}, table)
   );
 }
-
-const targetHeadings = ["IOPS per disk", "p99 latency"];
 
 function renderFigure(value: number, baseline: number, path: string, currency?: Currency): ElementChild {
   const format = currency ? (amount: number) => formatCurrencyAmount(amount, currency) : formatNumber;
@@ -261,14 +264,11 @@ export function renderTarget(
 
 function renderTargetCells(group: BomGroup): HTMLElement[] {
   // A tier's highest target can apply to only some of its disks.
-  const prefix = group.lines.some(({iops}) => iops !== group.iops) ? "up to " : "";
-  const targets = [
-    renderTarget(group, "iops", (value) => prefix + formatNumber(value)),
-    renderTarget(group, "latencyMs", (ms) => `≤ ${formatNumber(ms)} ms`)
-  ];
-  return targets.map((target, index) =>
-    el("td", {class: target === "–" ? "numeric none" : "numeric", "data-label": targetHeadings[index]}, target)
-  );
+  const prefixes = {iops: group.lines.some(({iops}) => iops !== group.iops) ? "up to " : "", latencyMs: "≤ "};
+  return bomTargetColumns.map(({key, heading, format}) => {
+    const target = renderTarget(group, key, (value) => prefixes[key] + format(value));
+    return el("td", {class: target === "–" ? "numeric none" : "numeric", "data-label": heading}, target);
+  });
 }
 
 function createEmptyCells(count: number): HTMLElement[] {

@@ -4,8 +4,10 @@ import {group, groups, sort, sum} from "d3-array";
 import {type ForecastCostTotals, OWED_LABEL} from "../../lib/analyses/growth/money.js";
 import {
   capacityKinds,
+  getLineId,
   getProductKey,
   isUsedUp,
+  nameLine,
   type OrderItemKind,
   type Product,
   roundQuantity
@@ -135,12 +137,12 @@ function renderTiers(nodes: readonly OrderRow[], table: OrderTable, redraw: () =
 
   return sort(byTier, ([tier]) => bomTiers.indexOf(tier)).map(([{id, name: label}, members]) => {
     const swatch = () => renderSwatch(id);
-    const roles = groups(members, getRole);
+    const pools = groups(members, ({product}) => getLineId(product));
     const renderPools = (className: string) =>
-      roles.flatMap(([role, sizes]) =>
+      pools.flatMap(([, sizes]) =>
         mergeRegions(sizes).map((same) =>
           renderQuantities(
-            [!className && swatch(), getBomRoleDisplayName(role)],
+            [!className && swatch(), nameLine(same[0].product) || getBomRoleDisplayName(getRole(same[0]))],
             describeSize(same[0].product),
             same,
             table,
@@ -148,11 +150,11 @@ function renderTiers(nodes: readonly OrderRow[], table: OrderTable, redraw: () =
           )
         )
       );
-    if (roles.length === 1) return renderPools("");
+    if (pools.length === 1) return renderPools("");
 
     const isExpanded = expandedTiers.has(id);
     const toggle = createButton(
-      formatCount(roles.length, "node pools"),
+      formatCount(pools.length, "node pools"),
       () => {
         if (!expandedTiers.delete(id)) expandedTiers.add(id);
         redraw();

@@ -2,8 +2,10 @@
 
 import {max, sum} from "d3-array";
 import {type Bom, type BomLine, type BomTierId, getBomTierName} from "../../lib/analyses/bom/bom.js";
+import {bomHardwareColumns, bomTargetColumns} from "../../lib/analyses/bom/columns.js";
 import {
   type BomGroup,
+  type BomTotals,
   describeBomLineSizes,
   formatMachineCount,
   getMachineNoun,
@@ -51,8 +53,9 @@ interface Table extends TierTableState {
 
 /** These tiers keep a row while they are off. The others appear only if the plan or its baseline has them. */
 const usualTiers: readonly BomTierId[] = ["etcd", "observability", "fleet", "thanos", "object-storage"];
-/** The columns after Size: vCPU, IOPS, latency, cost and the cost's bar. */
-const FIGURE_COLUMNS = 5;
+const hardwareColumns = bomHardwareColumns.filter(({isOnOverview}) => isOnOverview);
+/** The columns after Size. The last two are the cost and its bar. */
+const FIGURE_COLUMNS = hardwareColumns.length + bomTargetColumns.length + 2;
 
 export function createTierTable(): UpdatablePageSection<TierTableState> {
   const table = el("table", "");
@@ -138,9 +141,10 @@ function renderHeadings({live, bom, hubs, costKey, isWhatIf}: Table): HTMLElemen
       heading("hub", el("b", {title: name}, name || upperFirst(`${noun}s`)), el("div", {title: note}, note))
     ),
     heading("size", "Size", offersGuideSizing(scenario) && [": ", method]),
-    heading("numeric", "vCPU"),
-    heading("numeric", "IOPS per\u00a0disk"),
-    heading("numeric latency", "p99 latency"),
+    hardwareColumns.map((column) => heading("numeric", column.heading)),
+    bomTargetColumns.map(({key, heading: text}) =>
+      heading(key === "latencyMs" ? "numeric latency" : "numeric", text.replace("per ", "per\u00a0"))
+    ),
     heading("numeric cost", costKey === "amortized" ? "Amortized monthly" : "Monthly (OpEx)"),
     heading("share", el("span", "visually-hidden", "Share and change"))
   );
@@ -212,18 +216,18 @@ function renderTierRow(tier: BomTierId, group: BomGroup, table: Table): HTMLElem
     ),
     cells,
     renderSize(group, table),
-    el("td", "numeric", renderExplainableNumber(group.vcpu || undefined, getFigurePath("vcpu", condition))),
-    el("td", "numeric", renderTarget(group, "iops", formatNumber)),
-    el(
-      "td",
-      "numeric",
-      renderTarget(group, "latencyMs", (ms) => `${formatNumber(ms)} ms`)
-    ),
+    renderHardware(group, condition),
+    bomTargetColumns.map(({key, format}) => el("td", "numeric", renderTarget(group, key, format))),
     renderCost(lines, linesBefore, condition, table)
   );
   row.onclick = ({target}) => void (hasPools && !(target as Element).closest("button") && editTier(tier));
   return row;
 }
+
+const renderHardware = (totals: BomTotals, condition: string): HTMLElement[] =>
+  hardwareColumns.map(({key}) =>
+    el("td", "numeric", renderExplainableNumber(totals[key] || undefined, getFigurePath(key, condition)))
+  );
 
 function renderSize({tier, lines, vms, objectTB}: BomGroup, {live}: Table): HTMLElement {
   const sizes = describeBomLineSizes(lines.filter((line) => !line.objectTB));
@@ -305,9 +309,8 @@ function renderTotalRow(table: Table): HTMLElement {
       `${formatMachineCount(bom.lines)} `,
       renderDeltaFromBaseline(sumBomLines(bom.lines).vms, sumBomLines(before.lines).vms)
     ),
-    el("td", "numeric", renderExplainableNumber(sumBomLines(bom.lines).vcpu, getFigurePath("vcpu", ""))),
-    el("td", "numeric"),
-    el("td", "numeric"),
+    renderHardware(sumBomLines(bom.lines), ""),
+    bomTargetColumns.map(() => el("td", "numeric")),
     renderCost(bom.lines, before.lines, "", table)
   );
 }

@@ -7,7 +7,7 @@ import {
   getBomTierName,
   PREPURCHASED_HARDWARE_BOM_LINE_ID
 } from "../analyses/bom/bom.js";
-import {bomCostColumns, bomHardwareColumns} from "../analyses/bom/columns.js";
+import {bomCostColumns, bomHardwareColumns, bomTargetColumns} from "../analyses/bom/columns.js";
 import {sumBomLines} from "../analyses/bom/groups.js";
 import type {ColumnDefinitions} from "../common/text/columns.js";
 import type {Currency} from "../common/text/currency.js";
@@ -65,8 +65,7 @@ export function buildBomColumns(currency: Currency): ColumnDefinitions<BomLine> 
     ...Object.fromEntries(
       totals.map(({key, fileHeading}) => [fileHeading, (line: BomLine) => sumBomLines([line])[key] || ""])
     ),
-    "Min. IOPS per disk": ({iops}) => iops,
-    "Max. p99 write latency (ms)": ({latencyMs}) => latencyMs,
+    ...Object.fromEntries(bomTargetColumns.map(({key, fileHeading}) => [fileHeading, (line: BomLine) => line[key]])),
     "Min. etcd sequential IOPS": ({sequentialIops}) => sequentialIops,
     "Min. etcd throughput (MB/s)": ({throughputMBps}) => throughputMBps,
     ...Object.fromEntries(bomCostColumns.map(({key, heading}) => [`${heading} (${currency.code})`, cost(key)]))

@@ -2,6 +2,7 @@
 
 import {groups, sum} from "d3-array";
 import {type Bom, nameBomScope} from "../analyses/bom/bom.js";
+import {bomHardwareColumns} from "../analyses/bom/columns.js";
 import {type BomTotals, groupBom, sumBomLines} from "../analyses/bom/groups.js";
 import {
   compareOutageImpact,
@@ -44,14 +45,6 @@ const failureTitles: Readonly<Record<FailureScope, string>> = {
   "management-cluster": "Management cluster failure",
   region: "Region failure"
 };
-
-const hardwareNames = {
-  vms: "VMs",
-  vcpu: "vCPU",
-  memoryGiB: "RAM (GiB)",
-  diskGiB: "Disk (GiB)",
-  objectTB: "Object storage (TB)"
-} as const;
 
 /**
  * One row of the comparison report, such as total vCPU, with a value per scenario. Costs are rounded to whole units of
@@ -140,8 +133,11 @@ function hardwareTotals(compared: readonly NamedPlanToCompare[], totals: readonl
 }
 
 function hardwareMetrics(group: string, totals: readonly (BomTotals | undefined)[]): Metric[] {
-  const keys = Object.keys(hardwareNames) as (keyof typeof hardwareNames)[];
-  return keys.map((key) => ({group, name: hardwareNames[key], values: totals.map((total) => total?.[key])}));
+  return bomHardwareColumns.map(({key, heading}) => ({
+    group,
+    name: heading,
+    values: totals.map((total) => total?.[key])
+  }));
 }
 
 function costTotals(compared: readonly NamedPlanToCompare[], totals: readonly BomTotals[], {rate}: Currency): Metric[] {

@@ -2,6 +2,7 @@
 
 import type {BomLine} from "../analyses/bom/bom.js";
 import {buildBom, getBomTierName} from "../analyses/bom/bom.js";
+import {toTargetFields, toTotalFields} from "../analyses/bom/columns.js";
 import {sumBomLines} from "../analyses/bom/groups.js";
 import {type DesignAssessment, describeDesignVerdict} from "../analyses/designs/assessment/assess.js";
 import type {ReportedDesign} from "../analyses/designs/report.js";
@@ -117,19 +118,7 @@ export interface TcoColumns {
 
 const USD: Currency = getDisplayCurrency({});
 
-function toTotals(lines: readonly BomLine[]): HardwareColumns & CostColumns {
-  const {vms, vcpu, memoryGiB, diskGiB, objectTB, upfront, monthly, amortized} = sumBomLines(lines);
-  return {
-    nodes: vms,
-    vcpu,
-    memoryGiB,
-    diskGiB,
-    objectStorageTB: objectTB,
-    upfrontUsd: upfront,
-    monthlyUsd: monthly,
-    amortizedMonthlyUsd: amortized
-  };
-}
+const toTotals = (lines: readonly BomLine[]): HardwareColumns & CostColumns => toTotalFields(sumBomLines(lines));
 
 export function toBomRows(source: CostedPlan): BomRow[] {
   const {lines} = buildOrderBom(source, USD);
@@ -143,8 +132,7 @@ export function toBomRows(source: CostedPlan): BomRow[] {
     vcpuPerNode: line.vcpu,
     memoryGiBPerNode: line.memoryGiB,
     diskGiBPerNode: line.diskGiB,
-    iopsPerDisk: line.iops ?? null,
-    writeLatencyMs: line.latencyMs ?? null,
+    ...toTargetFields(line),
     ...toTotals([line]),
     shortfall: line.shortfall ?? null
   }));

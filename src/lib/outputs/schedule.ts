@@ -1,12 +1,11 @@
 // Exports the order schedule as CSV, as an Excel sheet and as a terminal table.
 
-import type {OrderItem} from "../analyses/growth/orders/item.js";
+import {nameLine, type OrderItem} from "../analyses/growth/orders/item.js";
 import {describeItemSinceApproval} from "../analyses/growth/orders/record-notes.js";
 import type {ColumnDefinitions} from "../common/text/columns.js";
 import {type Currency, formatUsdInCurrency} from "../common/text/currency.js";
 import {formatDelta, formatNumber, joinNotes} from "../common/text/format.js";
 import {formatTerminalTable, type TerminalTableRow} from "../common/text/terminal.js";
-import {getBomRoleDisplayName} from "../inputs/catalog/vocabulary.js";
 import {isNarrowTerminal} from "./narrow-terminal.js";
 import {formatSheetCsv, type SpreadsheetTableDefinition} from "./sheet.js";
 
@@ -14,8 +13,6 @@ import {formatSheetCsv, type SpreadsheetTableDefinition} from "./sheet.js";
 function formatScheduleQuantity({quantity, unit}: OrderItem): string {
   return ["vCPU", "cores", "GiB", "TB"].includes(unit) ? `${formatDelta(quantity)} ${unit}` : formatDelta(quantity);
 }
-
-const namePool = ({role}: OrderItem): string => (role ? getBomRoleDisplayName(role) : "");
 
 /** The columns that mark approved rows. A file has them only if it has such rows. */
 export const approvalColumns: ColumnDefinitions<Pick<OrderItem, "approval">> = {
@@ -60,7 +57,7 @@ export function defineScheduleSheet(
       "Needed by": (row) => row.neededBy,
       Late: (row) => (row.late ? "yes" : ""),
       "Paid on": (row) => row.paidOn,
-      "Node pool": namePool,
+      "Node pool": nameLine,
       Note: (row) => joinNotes(row.priceNote, describeItemSinceApproval(row, currency)),
       ...(rows.some(({approval}) => approval) && {
         ...approvalColumns,
@@ -95,7 +92,7 @@ export function formatScheduleTable(rows: readonly OrderItem[], currency: Curren
   const isNarrow = isNarrowTerminal();
   const toCells = (row: OrderItem) => [
     row.role && row.kind !== "node"
-      ? `${namePool(row)} ${row.name === "VM" ? `${row.size?.vcpu}x${row.size?.memoryGiB}` : row.name}`
+      ? `${nameLine(row)} ${row.name === "VM" ? `${row.size?.vcpu}x${row.size?.memoryGiB}` : row.name}`
       : row.name,
     hasRegions ? row.region : "",
     row.kind === "recurring" ? "" : formatScheduleQuantity(row),

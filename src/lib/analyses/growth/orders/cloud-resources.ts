@@ -1,8 +1,9 @@
 // Lists and prices what a plan runs in a cloud. Object storage and data transfer are billed by usage, and not ordered.
 
-import {groups, sum} from "d3-array";
+import {groups, index, sum} from "d3-array";
 import {HOURS_PER_MONTH} from "../../../common/engine/common-formulas.js";
 import {formatNumber, upperFirst} from "../../../common/text/format.js";
+import type {PlanBomLine} from "../../../model/base/bill.js";
 import {getHostRegion} from "../../../model/base/host-region.js";
 import {findPriceRegionMapping, getCloudRegionToDeployIn} from "../../../model/base/price-regions.js";
 import type {CostLineItem} from "../../../model/cost/cost.js";
@@ -11,7 +12,7 @@ import type {VmsProvisionedForBomLine} from "../../../model/cost/purchase-summar
 import {isOwnedPool} from "../../../model/design/design.js";
 import type {Plan} from "../../../model/plan/plan.js";
 import {endpointItemNames} from "../../bom/endpoints.js";
-import {type Holding, mergeHoldings, type Product} from "./item.js";
+import {type Holding, identifyLine, mergeHoldings, type Product} from "./item.js";
 
 /** The quantity of a product that one BOM line uses, and its monthly payment in USD. */
 interface Usage {
@@ -24,11 +25,14 @@ interface Usage {
 export function listCloudHoldings(plan: Plan): Holding[] {
   const lines = plan.cost?.lines ?? [];
   const linesByBomLine = new Map(groups(lines, ({lineId}) => lineId));
+  const bill = index(plan.bill, ({id}) => id);
   const owned = plan.bill.filter(isOwnedPool).map(({id}) => id);
   const pools = plan.provisioned?.lines.filter(({hosts, lineId}) => hosts === null && !owned.includes(lineId)) ?? [];
 
   const usages = [
-    ...pools.map((pool) => getInstanceUsage(pool, linesByBomLine.get(pool.lineId) ?? [], plan)),
+    ...pools.map((pool) =>
+      getInstanceUsage(pool, bill.get(pool.lineId) as PlanBomLine, linesByBomLine.get(pool.lineId) ?? [], plan)
+    ),
     ...pools.flatMap((pool) => listVolumeUsages(pool, linesByBomLine.get(pool.lineId) ?? [], plan)),
     ...lines.filter(({kind, unit}) => unit === "h" && kind !== "compute").map((line) => getServiceUsage(line, plan))
   ];
@@ -48,7 +52,12 @@ export function locateInCloud(lineRegion: string, {scenario, cost}: Plan): Pick<
   return {region, cloudRegion: place ? getCloudRegionToDeployIn(place) : region};
 }
 
-function getInstanceUsage(pool: VmsProvisionedForBomLine, lines: readonly CostLineItem[], plan: Plan): Usage {
+function getInstanceUsage(
+  pool: VmsProvisionedForBomLine,
+  line: PlanBomLine,
+  lines: readonly CostLineItem[],
+  plan: Plan
+): Usage {
   const size = {vcpu: pool.vcpu.plan, memoryGiB: pool.memoryGiB.plan};
   const specification = `${formatNumber(size.vcpu)} vCPU, ${formatNumber(size.memoryGiB)} GiB RAM`;
   return {
@@ -59,7 +68,7 @@ function getInstanceUsage(pool: VmsProvisionedForBomLine, lines: readonly CostLi
       ...locateInCloud(pool.region, plan),
       unit: "instances",
       size,
-      role: pool.role
+      ...identifyLine(line)
     },
     quantity: pool.count.plan,
     monthly: sumMonthly(lines.filter(({kind}) => kind === "compute"))

@@ -34,7 +34,7 @@ import {type HardwarePurchase, isHardwarePurchase, listPurchases} from "../../bo
 import type {GrowthForecast} from "../forecast.js";
 import {roundToNearestCent} from "../prepayments.js";
 import {getServiceUsage, locateInCloud} from "./cloud-resources.js";
-import {type OrderItem, type OrderItemKind, RESERVED, type UndatedItem} from "./item.js";
+import {getLineId, identifyLine, type OrderItem, type OrderItemKind, RESERVED, type UndatedItem} from "./item.js";
 import {renderItemText} from "./texts.js";
 
 export interface CostRow {
@@ -78,6 +78,7 @@ export function listCostRows(plan: Plan, {catalog, periods}: GrowthForecast): Co
       specification: purchase?.specification,
       ...(purchase?.kind === "server" && {...buildServerParams(purchase, plan, catalog), ...serverDisks})
     };
+    const pool = findBomLine(line, plan);
     const text = describeItem(line, plan, book, catalog, params);
     const {region, cloudRegion} = locateInCloud(line.region, plan);
     const monthly = exactCostSumFormula.apply(...lines.map((each) => payments.get(each) ?? 0));
@@ -90,7 +91,7 @@ export function listCostRows(plan: Plan, {catalog, periods}: GrowthForecast): Co
       ...describePrice(line, monthly, text.note, scenario),
       region,
       ...(book.id !== "onprem" && cloudRegion && {cloudRegion}),
-      ...(line.role && {role: line.role}),
+      ...(pool && identifyLine(pool)),
       ...(latencyMs && {latencyMs}),
       total: undefined,
       upfront: 0,
@@ -152,7 +153,7 @@ export function describesItem({line, row}: CostRow, item: OrderItem, plan: Plan)
   const {vcpu, memoryGiB} = item.kind === "node" ? pool : machines;
   return (
     isOwnedPool(pool) === (item.kind === "node") &&
-    (!item.role || item.role === pool.role) &&
+    getLineId(item) === getLineId(identifyLine(pool)) &&
     item.size?.vcpu === vcpu.plan &&
     item.size.memoryGiB === memoryGiB.plan &&
     (item.kind !== "instance" || item.name === machines.item)

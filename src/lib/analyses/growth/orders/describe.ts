@@ -8,7 +8,7 @@ import {describeInstanceChanges, sumInstanceChangesByType} from "../../../model/
 import type {Plan} from "../../../model/plan/plan.js";
 import {type BomLine, buildBom} from "../../bom/bom.js";
 import type {HostCapacity} from "./host-capacity.js";
-import {type OrderItem, type OrderItemKind, roundQuantity} from "./item.js";
+import {getLineId, type OrderItem, type OrderItemKind, roundQuantity} from "./item.js";
 
 /** Adds up the quantities of one kind of item over all regions. */
 export function sumQuantity(items: readonly Pick<OrderItem, "kind" | "quantity">[], kind: OrderItemKind): number {
@@ -86,7 +86,8 @@ export function describeOrder(items: readonly OrderItem[], catalog: Catalog): st
 /** Instances that one pool adds are not netted against those that another pool replaces. */
 function describeInstances(items: readonly OrderItem[], catalog: Catalog): string {
   const instances = items.filter(({kind}) => kind === "instance");
-  const isReplacing = ({role}: OrderItem) => instances.some((other) => other.role === role && other.quantity < 0);
+  const isReplacing = (item: OrderItem) =>
+    instances.some((other) => getLineId(other) === getLineId(item) && other.quantity < 0);
   const describe = (selected: readonly OrderItem[]) =>
     describeInstanceChanges(
       sumInstanceChangesByType(selected.map(({name, quantity}) => ({item: name, added: quantity}))),

@@ -2,9 +2,10 @@
 
 import {groups, sum} from "d3-array";
 import type {Currency} from "../../../common/text/currency.js";
-import type {orderItemKinds} from "../../../inputs/catalog/vocabulary.js";
+import {getBomRoleDisplayName, type orderItemKinds} from "../../../inputs/catalog/vocabulary.js";
 import type {ApprovedItem} from "../../../inputs/scenario/approval.js";
-import type {BomComponentRole} from "../../../inputs/tiers/registry.js";
+import {type BomComponentRole, getBomComponentRoleDefinition} from "../../../inputs/tiers/registry.js";
+import type {PlanBomLine} from "../../../model/base/bill.js";
 import type {FiscalPeriod} from "../fiscal-year.js";
 import {roundToNearestCent} from "../prepayments.js";
 
@@ -19,6 +20,9 @@ export type CapacityKind = (typeof capacityKinds)[number];
  */
 export type OrderItemKind = (typeof orderItemKinds)[number];
 
+/** A line that several regions or management clusters can have. Its ID stays the same if it is renamed. */
+export type ProductLine = NonNullable<ApprovedItem["line"]>;
+
 /** Something that can be ordered in one region. */
 export interface Product {
   readonly kind: OrderItemKind;
@@ -32,6 +36,8 @@ export interface Product {
   readonly unit: string;
   /** The node pool that a VM, instance or node belongs to. */
   readonly role?: BomComponentRole;
+  /** The BOM line that it belongs to, unless its role names that line. */
+  readonly line?: ProductLine;
   /**
    * Why the product has no price: it runs on or comes with hardware that is paid for, or the price is unknown.
    * An approval from an earlier release can also lack a price that the plan had.
@@ -100,8 +106,19 @@ export interface Holding {
   readonly unitMonthly: number;
 }
 
-export const getProductKey = ({kind, name, specification, region, role}: Product): string =>
-  [kind, name, specification, region, role].join("\n");
+/** Identifies the line of a product. A management cluster has one pool per role, whatever else runs on that pool. */
+export function identifyLine({role, component, managementCluster}: PlanBomLine): Pick<Product, "role" | "line"> {
+  const isNamedByRole = managementCluster || component === getBomComponentRoleDefinition(role).name;
+  return isNamedByRole ? {role} : {role, line: {id: `${role}/${component}`, name: component}};
+}
+
+/** Returns the ID of a product's line, or `undefined` for a product that several lines share, such as a server. */
+export const getLineId = ({line, role}: Pick<Product, "line" | "role">): string | undefined => line?.id ?? role;
+
+export const nameLine = ({line, role}: Product): string => line?.name ?? (role ? getBomRoleDisplayName(role) : "");
+
+export const getProductKey = (product: Product): string =>
+  [product.kind, product.name, product.specification, product.region, getLineId(product)].join("\n");
 
 /** Returns a product's region, followed by the cloud region if that has a different name. */
 export function formatScheduleRegion({region, cloudRegion = region}: Pick<Product, "region" | "cloudRegion">): string {

@@ -86,9 +86,11 @@ function mergeIdentical(rows: readonly UndatedItem[]): UndatedItem[] {
 
 /** Describes an item that no cost line specifies, less the capacity that the order's machines and disks already state. */
 function describeUnclaimed(item: OrderItem, claims: readonly Claim[], plan: Plan): UndatedItem | [] {
-  const {kind, name, specification, region, cloudRegion, unit, role, upfront} = item;
+  const {kind, name, specification, region, cloudRegion, unit, role, line, upfront} = item;
   const measure = (isVm: boolean) =>
-    sum(claims, ({line, row}) => ((row.kind === "vm") === isVm ? row.quantity * measureCapacity(item, line, plan) : 0));
+    sum(claims, ({line: cost, row}) =>
+      (row.kind === "vm") === isVm ? row.quantity * measureCapacity(item, cost, plan) : 0
+    );
   const quantity = roundQuantity(item.quantity - measure(false));
   if (quantity <= 0 || (kind === "one-time" && !upfront)) return [];
 
@@ -101,6 +103,7 @@ function describeUnclaimed(item: OrderItem, claims: readonly Claim[], plan: Plan
     ...(cloudRegion && {cloudRegion}),
     unit: kind === "one-time" ? "once" : unit,
     ...(role && {role}),
+    ...(line && {line}),
     ...(kind === "volume" && {requirements: specification}),
     quantity,
     total: undefined,

@@ -10,7 +10,7 @@ import {findLineCost} from "../../../model/cost/bom-costs.js";
 import {isOwnedPool} from "../../../model/design/design.js";
 import {findInstanceType} from "../../../model/plan/hardware.js";
 import type {Plan} from "../../../model/plan/values.js";
-import {type Holding, mergeHoldings, type Product} from "./item.js";
+import {type Holding, identifyLine, mergeHoldings, type Product} from "./item.js";
 
 export function listNodeHoldings(plan: Plan): Holding[] {
   const lines = plan.bill.filter((line) => isOwnedPool(line) || (!plan.cost && !line.objectTB));
@@ -21,7 +21,7 @@ export function listNodeHoldings(plan: Plan): Holding[] {
     // New servers are paid for as servers.
     const monthly = plan.cost?.hosts.length ? 0 : (findLineCost(plan, line.id)?.eachMonth.plan ?? 0);
     return {
-      product: describeNode(line.role, size, region, findInstanceType(line.id, plan)),
+      product: {...describeNode(line.role, size, region, findInstanceType(line.id, plan)), ...identifyLine(line)},
       quantity,
       unitMonthly: monthly / quantity
     };

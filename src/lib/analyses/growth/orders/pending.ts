@@ -162,13 +162,14 @@ export function listApprovedCharges(ledger: Ledger): OrderItem[] {
   });
 }
 
-/** Returns whether an item is a product. An item from before 0.6.0 has no node pool, and a shorter specification. */
+/** Returns whether an item is a product. Earlier records have no line, and before 0.6.0 a shorter specification. */
 export function isItemOf(item: Product, product: Product): boolean {
   return (
     item.kind === product.kind &&
     item.name === product.name &&
     item.region === product.region &&
     (!item.role || item.role === product.role) &&
+    (!item.line || item.line.id === product.line?.id) &&
     `, ${product.specification},`.includes(`, ${item.specification},`)
   );
 }

@@ -20,6 +20,7 @@ const recordedKeys = [
   "kind",
   "monthly",
   "role",
+  "line",
   "cloudRegion",
   "priceNote",
   "total",

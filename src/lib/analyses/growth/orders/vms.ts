@@ -1,17 +1,18 @@
 // Lists the VMs that a plan runs on premises.
 
-import {sum} from "d3-array";
+import {index, sum} from "d3-array";
 import {isSameData} from "../../../common/engine/memoize-by-value.js";
 import {formatNumber} from "../../../common/text/format.js";
 import {getOwnedHardware} from "../../../inputs/scenario/approval.js";
 import type {Scenario} from "../../../inputs/scenario/fields.js";
 import {usesBareMetalNodes} from "../../../inputs/scenario/scenario.js";
 import {listCustomVmSizes, type NodeShape} from "../../../inputs/scenario/vm-sizes.js";
+import type {PlanBomLine} from "../../../model/base/bill.js";
 import {getHostRegion} from "../../../model/base/host-region.js";
 import {findLineCost} from "../../../model/cost/bom-costs.js";
 import {isOwnedPool} from "../../../model/design/design.js";
 import type {Plan} from "../../../model/plan/values.js";
-import {getProductKey, type Holding, mergeHoldings, type Product} from "./item.js";
+import {getLineId, getProductKey, type Holding, identifyLine, mergeHoldings, type Product} from "./item.js";
 
 function describeVm(size: NodeShape, region: string, scenario: Scenario): Product {
   const listed = listCustomVmSizes(scenario.vmSizes).find(
@@ -27,13 +28,14 @@ export function listVmHoldings(plan: Plan): Holding[] {
   const {cost, bill, scenario, provisioned} = plan;
   const owned = bill.filter(isOwnedPool).map(({id}) => id);
   const pools = provisioned?.lines.filter(({hosts, lineId}) => hosts !== null && !owned.includes(lineId)) ?? [];
+  const lines = index(bill, ({id}) => id);
   const isOnServers = Boolean(cost?.hosts.length);
 
-  const holdings = pools.map(({lineId, role, region, count, vcpu, memoryGiB}): Holding => {
+  const holdings = pools.map(({lineId, region, count, vcpu, memoryGiB}): Holding => {
     const vm = describeVm({vcpu: vcpu.plan, memoryGiB: memoryGiB.plan}, getHostRegion(region, scenario), scenario);
     const monthly = isOnServers ? 0 : (findLineCost(plan, lineId)?.eachMonth.plan ?? 0);
     return {
-      product: {...vm, role, ...(isOnServers && {priceNote: "Included"})},
+      product: {...vm, ...identifyLine(lines.get(lineId) as PlanBomLine), ...(isOnServers && {priceNote: "Included"})},
       quantity: count.plan,
       unitMonthly: monthly / count.plan
     };
@@ -43,9 +45,9 @@ export function listVmHoldings(plan: Plan): Holding[] {
 
 /** Gives recorded bare-metal pools the size that they need. A node has its whole server, so nobody has to resize it. */
 export function growBareMetalNodes(held: readonly Holding[], needed: readonly Holding[]): Holding[] {
-  const count = (holdings: readonly Holding[], {role, region}: Product) =>
+  const count = (holdings: readonly Holding[], pool: Product) =>
     sum(holdings, ({product, quantity}) =>
-      product.kind === "vm" && product.role === role && product.region === region ? quantity : 0
+      product.kind === "vm" && getLineId(product) === getLineId(pool) && product.region === pool.region ? quantity : 0
     );
   const keepsCount = ({product}: Holding) => product.kind === "vm" && count(held, product) === count(needed, product);
   return [...needed.filter(keepsCount), ...held.filter((holding) => !keepsCount(holding))];
