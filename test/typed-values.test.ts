@@ -125,7 +125,7 @@ test("a target for a quarter or a half year is due in its last month", () => {
   expect(months).toEqual(["2028-12", "2028-03", "2029-06", "2028-10"].map((by) => ({target: 300, by})));
 });
 
-test("a license price that is entered after an approval corrects the schedule and the purchase list alike", () => {
+test("a license price that is entered after an approval is noted beside the approved price", () => {
   const priced = (usd: number): ScenarioInput => ({
     clusters: 120,
     provider: "vsphere",
@@ -135,8 +135,10 @@ test("a license price that is entered after an approval corrects the schedule an
   const corrected = forecast({...priced(300), ...approvePlan(forecast(priced(200)))});
   const scheduled = listPendingItems(corrected).find(({kind}) => kind === "license");
   const listed = readPurchaseCsv(corrected).find(({Item}) => Item === scheduled?.name);
-  const monthly = (Number(scheduled?.quantity) * 300) / 12;
+  const cores = Number(scheduled?.quantity);
+  const monthly = expect.closeTo((cores * 200) / 12, 2);
   expect([scheduled?.monthly, Number(listed?.["Monthly (USD)"])]).toEqual([monthly, monthly]);
+  expect(listed?.Notes).toContain(`Now priced at $${(cores * 300).toLocaleString("en-US")} per year`);
 });
 
 describe("the exchange rate", () => {
@@ -151,7 +153,7 @@ describe("the exchange rate", () => {
   test("leaves an approved order at its amount in pounds, and orders nothing again", () => {
     const approved = {...plan, ...approvePlan(forecast(plan))};
     const corrected = {...approved, ...changeExchangeRate(approved, {code: "GBP", rate: 0.75}, 0.85)};
-    const servers = corrected.approved?.order.find(({kind}) => kind === "server");
+    const servers = forecast(corrected).growth.scenario.approved?.order.find(({kind}) => kind === "server");
     expect(Math.round(Number(servers?.upfront) * 0.85)).toBe(21_500 * Number(servers?.quantity));
     expect(forecast(corrected).money?.atStart).toBe(0);
     const listQuantities = ({approved}: ScenarioInput) =>

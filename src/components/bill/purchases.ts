@@ -12,7 +12,7 @@ import {
   listPurchaseNotes,
   listPurchases,
   type Purchase
-} from "../../lib/analyses/bom/purchases.js";
+} from "../../lib/analyses/growth/orders/purchases.js";
 import {formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatLongDate} from "../../lib/common/text/dates.js";
 import {formatCount, formatList, formatNumber} from "../../lib/common/text/format.js";

@@ -1,7 +1,7 @@
 // Creates the inputs for the number, parts and price of new servers. An empty input leaves that setting automatic.
 
 import {sort} from "d3-array";
-import type {HardwarePurchase} from "../../lib/analyses/bom/purchases.js";
+import type {HardwarePurchase} from "../../lib/analyses/growth/orders/purchases.js";
 import {formatNumber} from "../../lib/common/text/format.js";
 import {parseLocalizedNumber} from "../../lib/common/text/numbers.js";
 import type {Scenario, ScenarioInput} from "../../lib/inputs/scenario/fields.js";

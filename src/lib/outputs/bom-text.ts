@@ -12,11 +12,11 @@ import {
   groupBom,
   sumBomLines
 } from "../analyses/bom/groups.js";
-import {isHardwarePurchase, listPurchases} from "../analyses/bom/purchases.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {buildOrderBom} from "../analyses/growth/order-bom.js";
 import {addsHardware} from "../analyses/growth/orders/item.js";
 import {getFirstOrder} from "../analyses/growth/orders/pending.js";
+import {isHardwarePurchase, listPurchases} from "../analyses/growth/orders/purchases.js";
 import {getOrder} from "../analyses/growth/orders/schedule.js";
 import {type Currency, formatCurrencyAmount} from "../common/text/currency.js";
 import {formatNumber, joinParagraphs} from "../common/text/format.js";

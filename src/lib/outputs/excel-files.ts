@@ -3,13 +3,13 @@
 import writeExcelFile, {type Row} from "write-excel-file/universal";
 import type {BomLine} from "../analyses/bom/bom.js";
 import {bomCostColumns, bomHardwareColumns} from "../analyses/bom/columns.js";
-import {isHardwarePurchase, listPurchases, type Purchase} from "../analyses/bom/purchases.js";
 import {listScenarioSettingsForPrintout} from "../analyses/compare/assumptions.js";
 import {stateTopRisks} from "../analyses/decision/caveats.js";
 import {MAX_TOP_RISKS} from "../analyses/decision/risks.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {buildOrderBom} from "../analyses/growth/order-bom.js";
 import {getFirstOrder} from "../analyses/growth/orders/pending.js";
+import {isHardwarePurchase, listPurchases, type Purchase} from "../analyses/growth/orders/purchases.js";
 import {buildOrderSchedule} from "../analyses/growth/orders/table.js";
 import {renderItemText} from "../analyses/growth/orders/texts.js";
 import {type Currency, getDisplayCurrency} from "../common/text/currency.js";

@@ -1,6 +1,5 @@
 // Builds plan JSON: the figures on screen, as the rows that the library returns. Every field describes the same BOM.
 
-import type {Purchase} from "../analyses/bom/purchases.js";
 import {listProblems} from "../analyses/decision/problems.js";
 import {toPlanV2} from "../analyses/explain/plan-v2.js";
 import {analyzeZoneClusterAndRegionOutages} from "../analyses/failure/failure.js";
@@ -8,6 +7,7 @@ import type {FailureAnalysis} from "../analyses/failure/messages.js";
 import {approvePlan, listLicensesToBuy} from "../analyses/growth/approve.js";
 import {forecastGrowth, type GrowthForecast} from "../analyses/growth/forecast.js";
 import {describeServerWithoutLicense} from "../analyses/growth/nominal-license.js";
+import type {Purchase} from "../analyses/growth/orders/purchases.js";
 import {type RegionRow, toRegionRows} from "../analyses/regions/rows.js";
 import {recordResult} from "../analyses/saved/record.js";
 import {defineLazyProperties, lazy} from "../common/engine/value.js";

@@ -1,6 +1,7 @@
 // Formats a plan's servers and licenses as an Excel sheet and as a terminal table.
 
 import {sum} from "d3-array";
+import type {OrderItem} from "../analyses/growth/orders/item.js";
 import {
   type FirstOrder,
   formatFullestResource,
@@ -9,8 +10,7 @@ import {
   isHardwarePurchase,
   listPurchaseNotes,
   type Purchase
-} from "../analyses/bom/purchases.js";
-import type {OrderItem} from "../analyses/growth/orders/item.js";
+} from "../analyses/growth/orders/purchases.js";
 import {roundToNearestCent} from "../analyses/growth/prepayments.js";
 import {type Currency, formatCurrencyWithDecimals, formatUsdInCurrency} from "../common/text/currency.js";
 import {type CsvCell, formatNumber} from "../common/text/format.js";

@@ -1,10 +1,10 @@
 // Checks that the BOM page's rows and the purchase list keep what was approved.
 
 import {describe, expect, test} from "vitest";
-import {listNetworkEquipment, listPurchases} from "../../../src/lib/analyses/bom/purchases.js";
 import {approvePlan} from "../../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth} from "../../../src/lib/analyses/growth/forecast.js";
 import {getFirstOrder} from "../../../src/lib/analyses/growth/orders/pending.js";
+import {listNetworkEquipment, listPurchases} from "../../../src/lib/analyses/growth/orders/purchases.js";
 import {sumWorkloadLicenses} from "../../../src/lib/analyses/growth/workload-licenses.js";
 import {USD} from "../../../src/lib/common/text/currency.js";
 import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";

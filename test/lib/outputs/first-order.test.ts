@@ -2,11 +2,11 @@
 
 import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../src/lib/analyses/bom/bom.js";
-import {listPurchases} from "../../../src/lib/analyses/bom/purchases.js";
 import {forecastAnnualCosts} from "../../../src/lib/analyses/growth/annual-cost.js";
 import {approvePlan} from "../../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth} from "../../../src/lib/analyses/growth/forecast.js";
 import {getFirstOrder} from "../../../src/lib/analyses/growth/orders/pending.js";
+import {listPurchases} from "../../../src/lib/analyses/growth/orders/purchases.js";
 import {getOrder} from "../../../src/lib/analyses/growth/orders/schedule.js";
 import {buildOrderTable} from "../../../src/lib/analyses/growth/orders/table.js";
 import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";

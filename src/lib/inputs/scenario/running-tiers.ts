@@ -2,7 +2,6 @@
 // is ordered.
 
 import {quoteForMessage} from "../../common/text/parse.js";
-import type {ScenarioInput} from "./fields.js";
 
 export const runningTierIds = ["etcd", "thanos", "fleet", "canary"] as const;
 export type RunningTierId = (typeof runningTierIds)[number];
@@ -22,8 +21,16 @@ export function validateRunningTiers(entries: readonly string[]): {value: string
     : {problem: `must list some of ${runningTierIds.join(", ")}, got ${quoteForMessage(unknown)}`};
 }
 
+interface TierSettings {
+  readonly etcdNodes?: string;
+  readonly centraliseMetrics?: boolean;
+  readonly fleetController?: boolean;
+  readonly upgradeFirst?: string;
+  readonly environments?: readonly unknown[];
+}
+
 /** Lists the optional tiers that a scenario's settings can turn on. */
-export function listEnabledTiers(input: ScenarioInput): RunningTierId[] {
+export function listEnabledTiers(input: TierSettings): RunningTierId[] {
   const isEnabled = {
     etcd: input.etcdNodes === "own",
     thanos: input.centraliseMetrics,

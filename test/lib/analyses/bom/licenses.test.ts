@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {listPurchases} from "../../../../src/lib/analyses/bom/purchases.js";
+import {listPurchases} from "../../../../src/lib/analyses/growth/orders/purchases.js";
 import {withPriceBooks} from "../../../../src/lib/inputs/catalog/catalog-prices.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {lacksLicenseCosts} from "../../../../src/lib/model/cost/cost.js";

@@ -2,10 +2,10 @@
 
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
-import {listPurchases} from "../../../../src/lib/analyses/bom/purchases.js";
 import {approvePlan} from "../../../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {getFirstOrder, listPendingItems} from "../../../../src/lib/analyses/growth/orders/pending.js";
+import {listPurchases} from "../../../../src/lib/analyses/growth/orders/purchases.js";
 import {buildOrderTable} from "../../../../src/lib/analyses/growth/orders/table.js";
 import type {Approval} from "../../../../src/lib/inputs/scenario/approval.js";
 import {joinHostTypes} from "../../../../src/lib/inputs/scenario/field-kinds.js";

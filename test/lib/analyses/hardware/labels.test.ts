@@ -2,7 +2,7 @@
 
 import {describe, expect, test} from "vitest";
 import {listPrerequisites} from "../../../../src/lib/analyses/bom/prerequisites.js";
-import {listPurchases} from "../../../../src/lib/analyses/bom/purchases.js";
+import {listPurchases} from "../../../../src/lib/analyses/growth/orders/purchases.js";
 import {findPoolCapacity, listPoolRows} from "../../../../src/lib/analyses/hardware/pool-rows.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {getCapacity} from "../../../../src/lib/model/plan/capacity.js";

@@ -37,7 +37,7 @@ const submit = (key: FormKey, rows: readonly FormRowValues[], query = ""): Scena
   forms[key].toChanges(rows, buildContext(query));
 
 describe("settings forms", () => {
-  test("every list or object field has a form, except those that the fleet, regions, node pool or server table edits", () => {
+  test("every list or object field has a form, except those that a table or What you have edits", () => {
     const scalars = ["text", "number", "date", "switch", "choice"];
     expect(fieldKeys.filter((key) => !scalars.includes(scenarioFields[key].type) && !(key in forms))).toEqual([
       "regions",
@@ -51,6 +51,7 @@ describe("settings forms", () => {
       "classes",
       "confirmed",
       "pools",
+      "runningTiers",
       "vmSizes",
       "instanceFamilies",
       "approved",

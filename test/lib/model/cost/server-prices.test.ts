@@ -1,7 +1,7 @@
 // Checks the on-premises prices and power draw against their sources.
 
 import {describe, expect, test} from "vitest";
-import {listPurchaseNotes, listPurchases} from "../../../../src/lib/analyses/bom/purchases.js";
+import {listPurchaseNotes, listPurchases} from "../../../../src/lib/analyses/growth/orders/purchases.js";
 import {withPriceBooks} from "../../../../src/lib/inputs/catalog/catalog-prices.js";
 import {getRowById} from "../../../../src/lib/inputs/catalog/lookup.js";
 import type {PriceBook} from "../../../../src/lib/inputs/catalog/price-books.js";

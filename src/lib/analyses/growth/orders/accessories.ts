@@ -3,11 +3,11 @@
 import {sum} from "d3-array";
 import {getRegionProvider} from "../../../inputs/scenario/region-providers.js";
 import {sumObjectStorageOnHostsTB} from "../../../model/cost/cost.js";
-import {countNetworkEquipment, SWITCHES_PER_SERVER} from "../../bom/purchases.js";
 import type {GrowthForecast} from "../forecast.js";
 import {sumQuantity} from "./describe.js";
 import type {OrderItem, Product, UndatedItem} from "./item.js";
 import {isItemOf} from "./pending.js";
+import {countNetworkEquipment, SWITCHES_PER_SERVER} from "./purchases.js";
 import {renderItemText} from "./texts.js";
 
 export function listAccessories(item: OrderItem, forecast: GrowthForecast): UndatedItem[] {

@@ -30,11 +30,11 @@ import type {Plan} from "../../../model/plan/plan.js";
 import {describeEstimatedPrice} from "../../../notices/cost-notices.js";
 import {getBomTierNameForRole} from "../../bom/bom.js";
 import {type EtcdDiskTargets, getEtcdDiskTargets} from "../../bom/prerequisites.js";
-import {type HardwarePurchase, isHardwarePurchase, listPurchases} from "../../bom/purchases.js";
 import type {GrowthForecast} from "../forecast.js";
 import {roundToNearestCent} from "../prepayments.js";
 import {getServiceUsage, locateInCloud} from "./cloud-resources.js";
 import {getLineId, identifyLine, type OrderItem, type OrderItemKind, RESERVED, type UndatedItem} from "./item.js";
+import {type HardwarePurchase, isHardwarePurchase, listPurchases} from "./purchases.js";
 import {renderItemText} from "./texts.js";
 
 export interface CostRow {

@@ -5,12 +5,12 @@ import {joinNotes} from "../../../common/text/format.js";
 import {formatMessage} from "../../../inputs/catalog/messages.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {HYPERVISOR_LICENSE_NAME} from "../../../model/cost/licenses.js";
-import {isHardwarePurchase, type LicensePurchase, listPurchases} from "../../bom/purchases.js";
 import type {GrowthForecast} from "../forecast.js";
 import {roundToNearestCent} from "../prepayments.js";
 import {sumQuantity} from "./describe.js";
 import type {OrderItem, UndatedItem} from "./item.js";
 import {getFirstOrder} from "./pending.js";
+import {isHardwarePurchase, type LicensePurchase, listPurchases} from "./purchases.js";
 import {getOrder} from "./schedule.js";
 import {renderItemText} from "./texts.js";
 

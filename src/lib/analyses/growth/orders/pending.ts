@@ -19,7 +19,6 @@ import {listOwnedServers} from "../../../model/cost/owned-servers.js";
 import {computeDeliveryDate} from "../../../model/fleet/projection.js";
 import {getPlanOrigin} from "../../../model/plan/origin.js";
 import {countLicenses} from "../../bom/license-counts.js";
-import {type FirstOrder, listPurchases} from "../../bom/purchases.js";
 import type {GrowthForecast} from "../forecast.js";
 import {roundToNearestCent} from "../prepayments.js";
 import {
@@ -32,6 +31,7 @@ import {
   type UndatedItem
 } from "./item.js";
 import {addDates, hasLeadTime, waitForServers} from "./ledger.js";
+import {type FirstOrder, listPurchases} from "./purchases.js";
 import {type RecordedItem, restoreItem, restoreItemized} from "./record.js";
 import {getOrder, type Ledger, listOrders} from "./schedule.js";
 

@@ -3,10 +3,10 @@
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
 import {listNetworkRows} from "../../../../../src/lib/analyses/bom/network.js";
-import {listPurchases} from "../../../../../src/lib/analyses/bom/purchases.js";
 import {offerBucketReplica} from "../../../../../src/lib/analyses/designs/offers/bucket-replica.js";
 import {approvePlan} from "../../../../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth} from "../../../../../src/lib/analyses/growth/forecast.js";
+import {listPurchases} from "../../../../../src/lib/analyses/growth/orders/purchases.js";
 import {getOrder} from "../../../../../src/lib/analyses/growth/orders/schedule.js";
 import type {Approval} from "../../../../../src/lib/inputs/scenario/approval.js";
 import type {Scenario, ScenarioInput} from "../../../../../src/lib/inputs/scenario/fields.js";

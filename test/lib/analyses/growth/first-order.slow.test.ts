@@ -1,10 +1,10 @@
 import {sum} from "d3";
 import {describe, expect, test} from "vitest";
-import {isHardwarePurchase, listPurchases} from "../../../../src/lib/analyses/bom/purchases.js";
 import {listScenarioSettingsForPrintout} from "../../../../src/lib/analyses/compare/assumptions.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {buildOrderBom} from "../../../../src/lib/analyses/growth/order-bom.js";
 import {getFirstOrder} from "../../../../src/lib/analyses/growth/orders/pending.js";
+import {isHardwarePurchase, listPurchases} from "../../../../src/lib/analyses/growth/orders/purchases.js";
 import {getOrder} from "../../../../src/lib/analyses/growth/orders/schedule.js";
 import {USD} from "../../../../src/lib/common/text/currency.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";

@@ -2,20 +2,20 @@
 // files, the Excel file and the request for quote all show these rows. Amounts are in USD.
 
 import {greatest, groups, sum} from "d3-array";
-import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
-import {roundToCents} from "../../common/engine/formula-compiler.js";
-import {evaluateAsNumbers} from "../../common/engine/value.js";
-import {formatCount, formatNumber, formatPercent} from "../../common/text/format.js";
-import {formatMessage} from "../../inputs/catalog/messages.js";
-import type {Catalog} from "../../inputs/catalog/tables.js";
-import {findIncludingProduct, getLicensedPlatformName} from "../../inputs/scenario/platform-license.js";
-import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
-import {describeServerSize} from "../../inputs/scenario/server-spec.js";
-import {createSizingContext} from "../../model/base/context.js";
-import type {CostLineItem} from "../../model/cost/cost.js";
-import {roundUpQuantity} from "../../model/cost/disk-size.js";
-import {findServersOfLine, type ServersToBuyInRegion} from "../../model/cost/hosts.js";
-import {getLicensedCores} from "../../model/cost/licensed-cores.js";
+import {MONTHS_PER_YEAR} from "../../../common/engine/common-formulas.js";
+import {roundToCents} from "../../../common/engine/formula-compiler.js";
+import {evaluateAsNumbers} from "../../../common/engine/value.js";
+import {formatCount, formatNumber, formatPercent} from "../../../common/text/format.js";
+import {formatMessage} from "../../../inputs/catalog/messages.js";
+import type {Catalog} from "../../../inputs/catalog/tables.js";
+import {findIncludingProduct, getLicensedPlatformName} from "../../../inputs/scenario/platform-license.js";
+import {usesBareMetalNodes} from "../../../inputs/scenario/scenario.js";
+import {describeServerSize} from "../../../inputs/scenario/server-spec.js";
+import {createSizingContext} from "../../../model/base/context.js";
+import type {CostLineItem} from "../../../model/cost/cost.js";
+import {roundUpQuantity} from "../../../model/cost/disk-size.js";
+import {findServersOfLine, type ServersToBuyInRegion} from "../../../model/cost/hosts.js";
+import {getLicensedCores} from "../../../model/cost/licensed-cores.js";
 import {
   countApprovedUnits,
   countWorkloadNodes,
@@ -30,17 +30,17 @@ import {
   managementLicenseUnits,
   nameLicense,
   workloadLicenseUnits
-} from "../../model/cost/licenses.js";
-import {getCurrentPrice} from "../../model/cost/paid-prices.js";
-import {findCeph, spreadCephDrives} from "../../model/design/hosts.js";
-import {computeHostUtilization, type HostUtilization, measureHosts} from "../../model/evaluation/host-usage.js";
-import {scaleAsApproved} from "../../model/fleet/approved-peaks.js";
-import {listOwnedHosts, planInstalledNodes} from "../../model/plan/existing-design.js";
-import type {Plan} from "../../model/plan/plan.js";
-import {DRIVE_BAYS, findOwnedSetSize} from "../../model/sizes/drive-bays.js";
-import {describeEstimatedPrice} from "../../notices/cost-notices.js";
-import type {OrderItem} from "../growth/orders/item.js";
-import {countUnits, describeManagementNodes, type LicenseCounts} from "./license-counts.js";
+} from "../../../model/cost/licenses.js";
+import {getCurrentPrice} from "../../../model/cost/paid-prices.js";
+import {findCeph, spreadCephDrives} from "../../../model/design/hosts.js";
+import {computeHostUtilization, type HostUtilization, measureHosts} from "../../../model/evaluation/host-usage.js";
+import {scaleAsApproved} from "../../../model/fleet/approved-peaks.js";
+import {listOwnedHosts, planInstalledNodes} from "../../../model/plan/existing-design.js";
+import type {Plan} from "../../../model/plan/plan.js";
+import {DRIVE_BAYS, findOwnedSetSize} from "../../../model/sizes/drive-bays.js";
+import {describeEstimatedPrice} from "../../../notices/cost-notices.js";
+import {countUnits, describeManagementNodes, type LicenseCounts} from "../../bom/license-counts.js";
+import type {OrderItem} from "./item.js";
 
 /** An item of the first order, next to what the user has and needs of it. A license has no region. */
 interface PurchaseFields extends Pick<OrderItem, "name" | "region" | "specification" | "quantity" | "upfront"> {
