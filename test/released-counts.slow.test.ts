@@ -20,6 +20,7 @@ import {getCatalog, planScenario} from "./sizing-properties/fleets.js";
 import {catalog} from "./support/library.js";
 import {pricedContextFor} from "./support/priced-context.js";
 import {readRecords} from "./support/released.js";
+import {expectedApproval} from "./support/released-approval.js";
 import {openParsed} from "./support/saved-plans.js";
 import {sampleCases} from "./support/tries.js";
 
@@ -172,7 +173,7 @@ describe("a plan from release 0.9.0", () => {
 
   test.each(plans.filter(({approved}) => approved))("keeps them in an approval: $flags", ({approved, regions}) => {
     const parsed = parseScenarioFile(JSON.stringify(approved), catalog);
-    expect(parsed.input.approved).toEqual((approved as ScenarioInput).approved);
+    expect(parsed.input.approved).toEqual(expectedApproval(approved as ScenarioInput));
     for (const today of ["2027-01-01", "2028-01-01"]) expectRegions(listRegions(parsed, today), regions);
   });
 });

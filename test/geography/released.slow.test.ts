@@ -32,6 +32,7 @@ import {catalog} from "../support/library.js";
 import {inCities, locate} from "../support/places.js";
 import {reopenPlanJson} from "../support/plan-json.js";
 import {readLines, readRecords} from "../support/released.js";
+import {expectedApproval} from "../support/released-approval.js";
 import {openParsed, SAVED_ON, withRecord} from "../support/saved-plans.js";
 import {sampleCases} from "../support/tries.js";
 
@@ -166,7 +167,8 @@ describe("a plan from release 1.0.0", () => {
   test.each(approvals)("keeps its approval as a file and as a link: $flags", ({file}) => {
     const {approved} = file as ScenarioInput;
     expect(approved?.date).toMatch(/^2027-/);
-    for (const {input} of [parse(file), toLink(parse(file).input)]) expect(input.approved).toEqual(approved);
+    for (const {input} of [parse(file), toLink(parse(file).input)])
+      expect(input.approved).toEqual(expectedApproval(file as ScenarioInput));
   });
 
   test.each(readPlans("1.0.0"))("keeps its settings as a link and as a file: $flags", ({link, file, scenario = {}}) => {

@@ -130,12 +130,12 @@ describe("the growth rate estimated from cluster snapshots", () => {
     expect(heading).toBe(
       "At the growth rate of the last 5 months, etcd reaches its quota alert threshold in February 2027."
     );
-    // The database grew by 750 MB in 153 days.
+    // The database grew by 750 MB in 153 days. The forecast ends on January 1, 2030, 36.56 months after December 15.
     expect(lead).toMatch(/database is growing faster than the fleet, at 149 MB per month[.]/);
     expect(room[0]).toMatchObject({
       id: "etcd-db",
       runsOut: "2027-02-01",
-      later: expect.closeTo(1_250 + 37 * 149.2, -1)
+      later: expect.closeTo(1_250 + 36.56 * 149.2, -1)
     });
     const findStepDates = (prefix: string) =>
       steps.flatMap(({problem, when}) => (problem.startsWith(prefix) ? when : []));

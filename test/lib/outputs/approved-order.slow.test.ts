@@ -64,7 +64,7 @@ describe.each<[string, ScenarioInput]>([
   const after = listFiles(approve(input));
 
   test("only marks the request for quote", () => {
-    const unmark = ({approval, ...row}: Partial<OrderItem>) => row;
+    const unmark = ({approval, size, ...row}: Partial<OrderItem>) => row;
     expect(after.quote.map(unmark)).toEqual(before.quote.map(unmark));
     expect(after.quote[0]?.approval?.date).toBe("2026-12-29");
     expect(itemizeOrder(after.result, 0)).toEqual([]);
@@ -119,11 +119,11 @@ describe("approved servers", () => {
     expect(countQuoted(listed)).toBe(sumQuantity(getOrder(forecast(listed), 0), "server"));
   });
 
-  test("are not listed twice if the user has fewer", () => {
+  test("are quoted only for the missing ones if the user has fewer", () => {
     const {design} = approved.approved as Approval;
     expect(
       countQuoted({...approved, owned: {...design, hosts: design.hosts.map((hosts) => ({...hosts, count: 2}))}})
-    ).toBe(count);
+    ).toBe(count - 2);
   });
 });
 

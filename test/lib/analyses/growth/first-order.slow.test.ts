@@ -13,7 +13,7 @@ import {formatPlanReport} from "../../../../src/lib/outputs/plan-text.js";
 import {buildQuoteRequestRows, defineQuoteSheet} from "../../../../src/lib/outputs/quote-request.js";
 import {readPurchaseCsv} from "../../../support/tables.js";
 import {xlOnNkp} from "../../../support/xl.js";
-import {buildPricedPlan, catalogForScenario} from "./plans.js";
+import {buildPricedPlan, catalogForScenario} from "../bom/plans.js";
 
 const TODAY = "2026-12-29";
 

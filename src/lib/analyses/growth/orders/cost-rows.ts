@@ -88,14 +88,13 @@ export function listCostRows(plan: Plan, {catalog, periods}: GrowthForecast): Co
       ...text,
       // An instance type gets its cloud's name, so that the list says whom to order from.
       ...(line.kind === "compute" && {name: `${priceBookLabels[book.id]} ${text.name} instance`}),
-      ...describePrice(line, monthly, text.note, scenario),
       region,
       ...(book.id !== "onprem" && cloudRegion && {cloudRegion}),
       ...(pool && identifyLine(pool)),
       ...(latencyMs && {latencyMs}),
       total: undefined,
       upfront: 0,
-      monthly
+      ...describePrice(line, monthly, text.note, scenario)
     };
     return {line, row, unclaimed: 1};
   });
@@ -106,9 +105,10 @@ function describePrice(
   monthly: number,
   remark: string | undefined,
   scenario: Scenario
-): Pick<UndatedItem, "priceNote" | "note"> {
+): Pick<UndatedItem, "monthly" | "priceNote" | "note"> {
   const {kind, role} = line;
-  if (kind === "hosts" && !ordersVmsBySize(scenario) && !isChargebackLine(line)) return RESERVED;
+  // A share of the hosts' running costs is no price that anyone is paid.
+  if (kind === "hosts" && !ordersVmsBySize(scenario) && !isChargebackLine(line)) return {...RESERVED, monthly: 0};
 
   const isFreeDisk = kind === "block" && !monthly;
   const note = joinNotes(
@@ -117,7 +117,7 @@ function describePrice(
     kind === "compute" && !monthly && "Prepaid by the commitment",
     remark
   );
-  return {...(isFreeDisk && {priceNote: "Included"}), ...(note && {note})};
+  return {monthly, ...(isFreeDisk && {priceNote: "Included"}), ...(note && {note})};
 }
 
 /** Returns whether VMs on existing hosts come from the user's list of sizes, instead of from reserved capacity. */
