@@ -8,7 +8,7 @@ import {toFlagName} from "../lib/inputs/scenario/fields.js";
 import {applyOverrides} from "../lib/inputs/scenario/overrides/apply.js";
 import {completeScenario} from "../lib/inputs/scenario/scenario.js";
 import {specifiesGrowth, withFleetSize} from "../lib/model/fleet/projection.js";
-import {planBom} from "../lib/model/plan/bom-plan.js";
+import {planBom, sizeForDeployment} from "../lib/model/plan/bom-plan.js";
 import {listManagementClusterDemands} from "../lib/model/plan/hardware.js";
 import {toJsonForm} from "../lib/outputs/released/scenario-json.js";
 import {type VersionsToValidateAgainst, validateFlagsAndServiceAccounts} from "../operations/config/check/check.js";
@@ -53,7 +53,9 @@ export async function runConfigCommand(call: CliInvocation): Promise<PartialComm
 
   const tables = io.loadConfigTables();
   const catalog = applyOverrides(call.catalog, input);
-  const bomPlan = planBom(input, command.check === undefined ? await call.loadPricedCatalog(input) : catalog);
+  const bomPlan = sizeForDeployment(
+    planBom(input, command.check === undefined ? await call.loadPricedCatalog(input) : catalog)
+  );
   printIgnoredInputs(bomPlan.ordered, io);
   const ids = listManagementClusterDemands(bomPlan.ordered).map(({id}) => id);
   const {managementCluster: requestedId} = command;

@@ -4,8 +4,10 @@ import {describe, expect, test} from "vitest";
 import {approvePlan} from "../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
-import {formatChangesAsMarkdown, listChanges} from "../../src/operations/change-sheet/change-sheet.js";
+import {sizeForDeployment} from "../../src/lib/model/plan/bom-plan.js";
+import {listChanges} from "../../src/operations/change-sheet/change-sheet.js";
 import {planDeployedNodes} from "../../src/operations/change-sheet/deployed.js";
+import {formatTicket} from "../../src/operations/change-sheet/ticket.js";
 import {getCatalog} from "../sizing-properties/fleets.js";
 import {tables} from "../support/config-context.js";
 
@@ -16,7 +18,8 @@ const forecast = (input: ScenarioInput, today: string) => forecastGrowth(input, 
 const approve = (input: ScenarioInput, today = JANUARY) => ({...input, ...approvePlan(forecast(input, today))});
 
 function listRows(input: ScenarioInput, today: string) {
-  const {bomPlan, catalog} = forecast(input, today);
+  const {catalog, bomPlan: shown} = forecast(input, today);
+  const bomPlan = sizeForDeployment(shown);
   const deployed = planDeployedNodes(bomPlan, today);
   return deployed && listChanges(deployed, {bomPlan, catalog, tables});
 }
@@ -96,14 +99,50 @@ describe("a running cluster", () => {
   });
 });
 
-test("the Markdown keeps the user's names as text", () => {
+describe("a running cluster that adds Thanos, approves and returns", () => {
+  const first = {clusters: 150, ownNodes, centraliseMetrics: true};
+  const second = {...approve(first), clusters: 220};
+
+  test("starts from the bucket that it approved", () => {
+    const approvedTB = approve(first).approved?.order.find(({kind}) => kind === "objectTB")?.quantity;
+    expect(listRows(second, JULY)).toContainEqual(
+      expect.objectContaining({What: "Object storage", Now: `${approvedTB} TB`})
+    );
+  });
+
+  test("moves to Thanos Receive, and has the same changes and the same fleet in its files once it approves", () => {
+    const rows = listRows(second, JULY);
+    expect(rows).toContainEqual(expect.objectContaining({Now: "Prometheus pair", Planned: "Thanos Receive"}));
+    expect(listRows(approve(second, JULY), JULY)).toEqual(rows);
+    // A year of growth at 20% makes 264 clusters.
+    expect(sizeForDeployment(forecast(approve(second, JULY), JULY).bomPlan).ordered.scenario.clusters).toBe(264);
+  });
+
+  test("is told not to build dedicated etcd on NKP", () => {
+    const findAction = (platform: "nkp" | "cluster-api") =>
+      listRows({...first, platform, etcdNodes: "own"}, JANUARY)?.find(({Now}) => Now === "On the control plane")
+        ?.Action;
+    expect([findAction("nkp"), findAction("cluster-api")]).toEqual([
+      expect.stringMatching(/^Remove/),
+      expect.stringMatching(/^Back up/)
+    ]);
+  });
+});
+
+test("the ticket has the fleet, the approval and the link, and keeps the user's names as text", () => {
   const change = {Where: "a|b", What: "<b>", Now: "None", Planned: "3", Action: "Create the pool"};
-  expect(formatChangesAsMarkdown("*Plan*", [change]).split("\n")).toEqual([
-    String.raw`## \*Plan\*`,
+  const {bomPlan} = forecast({...fleet, name: "*Plan*"}, JANUARY);
+  expect(formatTicket([change], bomPlan, JANUARY, "https://example.com/?a=(1)").split("\n")).toEqual([
+    String.raw`## \*Plan\*: 1 change`,
+    "",
+    "- The fleet has 60 clusters on 2027-01-15.",
+    "- The plan is not approved.",
     "",
     "| What | Where | Now | Planned | Action |",
     "| --- | --- | --- | --- | --- |",
     String.raw`| \<b\> | a\|b | None | 3 | Create the pool |`,
+    "",
+    expect.stringContaining("[The plan](<https://example.com/?a=(1)>)"),
     ""
   ]);
 });

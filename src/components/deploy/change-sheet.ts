@@ -1,16 +1,24 @@
 // Renders what to change in the management clusters that a plan already has.
 
+import {sizeForDeployment} from "../../lib/model/plan/bom-plan.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
-import {formatSizedFleet} from "../../lib/notices/summary.js";
-import {formatChangesAsMarkdown, listChanges} from "../../operations/change-sheet/change-sheet.js";
+import {listChanges} from "../../operations/change-sheet/change-sheet.js";
 import {planDeployedNodes} from "../../operations/change-sheet/deployed.js";
+import {formatTicket} from "../../operations/change-sheet/ticket.js";
 import type {ConfigGenerationInputs} from "../../operations/config/context.js";
 import {createButton, dimElementWhenStale, el} from "../dom.js";
 import {copyToClipboard} from "../files.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {renderTable} from "../table.js";
 
 type Inputs = Pick<ConfigGenerationInputs, "bomPlan" | "catalog" | "tables">;
+
+/** Gives the Deploy page the plan that its files are for. */
+export function prepareDeployment(live: PlanRenderContext): PlanRenderContext {
+  const bomPlan = sizeForDeployment(live.bomPlan);
+  return bomPlan === live.bomPlan ? live : {...live, bomPlan, plan: bomPlan.ordered};
+}
 
 export const findDeployed = (bomPlan: Inputs["bomPlan"]): Plan | undefined =>
   planDeployedNodes(bomPlan, getTodayIsoDate());
@@ -26,10 +34,12 @@ export function renderChangeSheet(inputs: Inputs): HTMLElement | string {
   if (!deployed) return "";
 
   const changes = listChanges(deployed, inputs);
-  const title = `${bomPlan.inputs.name || "Management plane"}: changes for ${formatSizedFleet(bomPlan, getTodayIsoDate())}`;
   const status = el("span", {role: "status"});
   const copy = createButton("Copy as Markdown", async () => {
-    status.textContent = await copyToClipboard(formatChangesAsMarkdown(title, changes), "Table");
+    status.textContent = await copyToClipboard(
+      formatTicket(changes, bomPlan, getTodayIsoDate(), location.href),
+      "Ticket"
+    );
   });
   const flags = deployed.scenario.approved ? "those for the approved fleet" : "the defaults";
 

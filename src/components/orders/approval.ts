@@ -1,13 +1,14 @@
 // Renders the buttons that approve a plan or withdraw its approval, and the order that was approved.
 
 import {sum} from "d3-array";
-import {formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {nameLine} from "../../lib/analyses/growth/orders/item.js";
+import {type Currency, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatDelta} from "../../lib/common/text/format.js";
-import {formatApprovalDate} from "../../lib/inputs/scenario/approval.js";
+import {type ApprovedOrder, formatApprovalDate} from "../../lib/inputs/scenario/approval.js";
 import {withdrawApproval} from "../../lib/inputs/scenario/withdraw-approval.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {createQuoteDownloadButton} from "../bill/quote-button.js";
-import {createButton, el} from "../dom.js";
+import {createButton, type ElementChild, el} from "../dom.js";
 import {createDownloadMenu} from "../files.js";
 import {changeScenario} from "../page-scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
@@ -35,22 +36,16 @@ export function renderApprovedOrder(
   const {approved, owned, regions} = scenario;
   if (!approved) return "";
 
-  const format = (usd: number) => (usd ? formatUsdInCurrency(usd, approved.currency ?? currency) : "");
-  const rows = approved.order
-    .filter(({priceNote}) => priceNote !== "Included")
-    .map(({name, specification, region, quantity, unit, upfront}) => ({
-      Item: el("span", "", name, " ", el("small", "", specification)),
-      Region: regions.length > 1 ? region : "",
-      Quantity: el(
-        "span",
-        "number",
-        `${formatDelta(quantity)} ${unit.replace(Math.abs(quantity) === 1 ? /s$/ : "", "")}`
-      ),
-      Upfront: format(upfront)
-    }));
-  const upfront = sum(approved.order, (item) => item.upfront);
-  const total = upfront && rows.length > 1 ? {total: {Item: "Total", Upfront: format(upfront)}} : {};
-
+  const earlier = (approved.earlier ?? [])
+    .toReversed()
+    .map((record) =>
+      el(
+        "details",
+        "",
+        el("summary", "", `Approved on ${formatApprovalDate(record)}`),
+        renderItems(`Order approved on ${formatApprovalDate(record)}`, record, regions.length > 1, currency)
+      )
+    );
   const withdraw = () => changeScenario(withdrawApproval(scenario), "Approval withdrawn.");
   const actions = [
     owned &&
@@ -59,9 +54,11 @@ export function renderApprovedOrder(
   ].filter((button) => button !== null);
 
   const title = `Approved on ${formatApprovalDate(approved)}`;
-  const tco = approved.tco && `Approved ${formatTcoLabel(approved.clusters.length - 1)}: ${format(approved.tco)}. `;
+  const tco =
+    approved.tco &&
+    `Approved ${formatTcoLabel(approved.clusters.length - 1)}: ${formatUsdInCurrency(approved.tco, approved.currency ?? currency)}. `;
   const changes = result?.value.sinceApproval.join(" ");
-  const note = rows.length
+  const note = listBought(approved).length
     ? "What you have includes this order. If the delivery differs, correct it there."
     : "The plan needed no order.";
   return el(
@@ -69,7 +66,31 @@ export function renderApprovedOrder(
     "card",
     el("div", "section-head", el("h2", "", title), el("span", "actions", actions)),
     el("p", "footnote", tco || "", note),
-    renderTable("Approved order", rows, {...total, initialRows: 6, hideCaption: true}),
-    changes && el("p", "footnote", el("b", "", "Since the approval. "), changes)
+    renderItems("Approved order", approved, regions.length > 1, currency),
+    changes && el("p", "footnote", el("b", "", "Since the approval. "), changes),
+    earlier
   );
+}
+
+const listBought = ({order}: ApprovedOrder) => order.filter(({priceNote}) => priceNote !== "Included");
+
+function renderItems(title: string, record: ApprovedOrder, hasRegions: boolean, planCurrency: Currency): ElementChild {
+  const format = (usd: number) => (usd ? formatUsdInCurrency(usd, record.currency ?? planCurrency) : "");
+  const rows = listBought(record).map((item) => {
+    const {kind, name, specification, region, quantity, unit, upfront} = item;
+    const details = [kind !== "node" && nameLine(item), specification].filter(Boolean).join(", ");
+    return {
+      Item: el("span", "", name, " ", el("small", "", details)),
+      Region: hasRegions ? region : "",
+      Quantity: el(
+        "span",
+        "number",
+        `${formatDelta(quantity)} ${unit.replace(Math.abs(quantity) === 1 ? /s$/ : "", "")}`
+      ),
+      Upfront: format(upfront)
+    };
+  });
+  const upfront = sum(record.order, (item) => item.upfront);
+  const total = upfront && rows.length > 1 ? {total: {Item: "Total", Upfront: format(upfront)}} : {};
+  return renderTable(title, rows, {...total, initialRows: 6, hideCaption: true});
 }

@@ -1,10 +1,13 @@
 // Lists what to change in running management clusters so that they match a plan: node pools, disk targets and
 // controller flags.
 
-import {groups, index} from "d3-array";
+import {groups, index, sum} from "d3-array";
 import {type BomLine, buildBom} from "../../lib/analyses/bom/bom.js";
-import {escapeMarkdown, formatCount, formatMarkdownRow, formatNumber} from "../../lib/common/text/format.js";
+import {formatCount, formatNumber} from "../../lib/common/text/format.js";
+import {getOwnedHardware} from "../../lib/inputs/scenario/approval.js";
+import {GLOBAL_REGION} from "../../lib/inputs/scenario/parse.js";
 import {getRegionPriceBookId} from "../../lib/inputs/scenario/region-providers.js";
+import {includesBomTier} from "../../lib/inputs/tiers/registry.js";
 import {isOwnedPool} from "../../lib/model/design/design.js";
 import type {BomPlan} from "../../lib/model/plan/bom-plan.js";
 import {listManagementClusterDemands} from "../../lib/model/plan/hardware.js";
@@ -12,6 +15,7 @@ import type {Plan} from "../../lib/model/plan/plan.js";
 import type {ConfigGenerationInputs} from "../config/context.js";
 import {generateControllerPatchScriptIfNeeded} from "../config/controllers/install.js";
 import {listControllersWithPlannedSettings} from "../config/controllers/settings.js";
+import {listFleetMetricsSites} from "../config/monitoring/ingestion.js";
 import {resolveTargetComponentVersions} from "../config/versions.js";
 import {targetConfigFilesAtManagementCluster} from "../selected-cluster.js";
 import {planAsApproved} from "./deployed.js";
@@ -29,6 +33,7 @@ export function listChanges(deployed: Plan, inputs: Inputs): Change[] {
   const {ordered} = inputs.bomPlan;
   const changes = [
     ...listPoolChanges(deployed, ordered),
+    ...listMetricsChanges(deployed, approved?.ordered ?? deployed, inputs),
     ...listDiskChanges(deployed, approved?.ordered, ordered),
     ...listFlagChanges(deployed, approved, inputs)
   ];
@@ -38,20 +43,14 @@ export function listChanges(deployed: Plan, inputs: Inputs): Change[] {
   }));
 }
 
-/** Formats changes as a Markdown table under a heading. */
-export function formatChangesAsMarkdown(title: string, changes: readonly Change[]): string {
-  const rows = changes.map((change) => changeHeadings.map((heading) => escapeMarkdown(change[heading])));
-  const table = [changeHeadings, changeHeadings.map(() => "---"), ...rows].map(formatMarkdownRow);
-  return [`## ${escapeMarkdown(title)}`, "", ...table, ""].join("\n");
-}
-
 const indexLines = (planned: Plan): Map<string, BomLine> =>
   index(
     buildBom(planned).lines.filter(({quantity, objectTB}) => quantity || objectTB),
     ({id}) => id
   );
 
-const locate = ({managementCluster, region}: BomLine): string => managementCluster || region;
+const locate = ({managementCluster, region}: BomLine): string =>
+  managementCluster ? `${managementCluster} in ${region}` : region === GLOBAL_REGION ? "Global tier" : region;
 
 function listPoolChanges(deployed: Plan, ordered: Plan): Change[] {
   const before = indexLines(deployed);
@@ -59,17 +58,62 @@ function listPoolChanges(deployed: Plan, ordered: Plan): Change[] {
   const isEntered = (id: string) => deployed.bill.some((pool) => pool.id === id && isOwnedPool(pool));
 
   return [...new Map([...after, ...before])].flatMap(([id, line]): Change | [] => {
-    const now = before.get(id);
+    const now = withRecordedSize(before.get(id), deployed);
     const planned = after.get(id);
     // The user enters no disks for running nodes.
     const hasDisk = !isEntered(id);
     const describe = (pool: BomLine | undefined) => (pool ? describeHardware(pool, hasDisk) : "None");
     const row = {Where: locate(line), What: line.component, Now: describe(now), Planned: describe(planned)};
 
+    if (planned?.quantity && !now) return {...row, ...describeNewPool(planned, deployed)};
+
     const Action = line.objectTB
       ? describeBucketChange(now, planned, ordered)
       : describePoolChange(now, planned, hasDisk);
     return Action ? {...row, Action} : [];
+  });
+}
+
+/** A plan sizes its bucket for its own fleet, but an approval says how large it was made. */
+function withRecordedSize(line: BomLine | undefined, {scenario, bill}: Plan): BomLine | undefined {
+  const {hosts = [], buckets = []} = getOwnedHardware(scenario) ?? {};
+  const objectTB = sum([...hosts, ...buckets], (held) => held.objectTB);
+  const isOnlyBucket = line?.objectTB && bill.filter((other) => other.objectTB).length === 1;
+  return isOnlyBucket && objectTB ? {...line, objectTB} : line;
+}
+
+function describeNewPool(pool: BomLine, deployed: Plan): Omit<Change, "What" | "Where"> {
+  const movesEtcd =
+    pool.role === "etcd" && deployed.bill.some((other) => other.managementCluster === pool.managementCluster);
+  const action = movesEtcd ? "Back up etcd, create the pool, and move one member at a time" : "Create the pool";
+  return {
+    Now: movesEtcd ? "On the control plane" : "None",
+    Planned: [describeHardware(pool, true), (pool.iops || pool.latencyMs) && describeTargets(pool)]
+      .filter(Boolean)
+      .join("; "),
+    Action: pool.isOmittedByInstaller ? "Remove it from the plan, because NKP keeps etcd on the control plane" : action
+  };
+}
+
+/** Lists the running management clusters that start to store the fleet's metrics, or that outgrow a Prometheus pair. */
+function listMetricsChanges(deployed: Plan, before: Plan, {bomPlan: {ordered}, catalog}: Inputs): Change[] {
+  if (!ordered.scenario.centraliseMetrics) return [];
+
+  const name = ({receive}: {readonly receive: unknown}) => (receive ? "Thanos Receive" : "Prometheus pair");
+  const hadThanos = includesBomTier(deployed.bill, "thanos");
+  const sites = listFleetMetricsSites({plan: before, catalog});
+  return listFleetMetricsSites({plan: ordered, catalog}).flatMap((site): Change | [] => {
+    const old = sites.find(({id}) => id === site.id);
+    const Now = old && hadThanos ? name(old) : "None";
+    if (!old || Now === name(site)) return [];
+    const Where = `${site.id} in ${site.demand.region}`;
+    return {
+      What: "Fleet metrics ingestion",
+      Where,
+      Now,
+      Planned: name(site),
+      Action: "Install the generated monitoring values"
+    };
   });
 }
 
@@ -89,8 +133,7 @@ function describeBucketChange(now: BomLine | undefined, planned: BomLine | undef
 
 /** Returns the action that turns one pool into another, or "" if they are the same. */
 function describePoolChange(now: BomLine | undefined, planned: BomLine | undefined, hasDisk: boolean): string {
-  if (!now) return "Create the pool";
-  if (!planned) return "Drain and remove the pool";
+  if (!now || !planned) return "Drain and remove the pool";
 
   const added = planned.quantity - now.quantity;
   const isResized = now.vcpu !== planned.vcpu || now.memoryGiB !== planned.memoryGiB;
@@ -134,14 +177,14 @@ function listFlagChanges(deployed: Plan, approved: BomPlan | undefined, inputs: 
 
   return listManagementClusterDemands(inputs.bomPlan.ordered)
     .filter(({id}) => has(deployed, id))
-    .flatMap(({id}) => {
+    .flatMap(({id, region}) => {
       const before = approved && has(approved.ordered, id) ? listFlags(id, {...inputs, bomPlan: approved}) : [];
       return listFlags(id, inputs).flatMap(({What, value, byDefault}): Change | [] => {
         const now = before.find((flag) => flag.What === What)?.value ?? byDefault;
         if (now === value) return [];
         const describe = (shown: string) => (shown === byDefault ? [shown, "(default)"].join(" ").trim() : shown);
         const Action = value === byDefault ? "Remove the flag" : "Set the flag";
-        return {Where: id, What, Now: describe(now), Planned: describe(value), Action};
+        return {Where: `${id} in ${region}`, What, Now: describe(now), Planned: describe(value), Action};
       });
     });
 }

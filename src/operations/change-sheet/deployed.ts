@@ -6,7 +6,7 @@ import {withdrawApproval} from "../../lib/inputs/scenario/withdraw-approval.js";
 import {scaleAsApproved} from "../../lib/model/fleet/approved-peaks.js";
 import {withDate} from "../../lib/model/fleet/calendar.js";
 import {computeDeliveryDate} from "../../lib/model/fleet/projection.js";
-import {type BomPlan, planBom} from "../../lib/model/plan/bom-plan.js";
+import {type BomPlan, planBom, sizeForDeployment} from "../../lib/model/plan/bom-plan.js";
 import {planInstalledNodes} from "../../lib/model/plan/existing-design.js";
 import {getPlanOrigin} from "../../lib/model/plan/origin.js";
 import {type Plan, plan} from "../../lib/model/plan/plan.js";
@@ -38,5 +38,5 @@ export function planAsApproved(deployed: Plan): BomPlan | undefined {
 
   const fleet = scaleAsApproved(deployed.scenario, approved.clusters[0] ?? 1);
   const input = {...fleet, start: approved.start};
-  return planBom(input, withDate(getPlanOrigin(deployed).catalog, input, approved.date));
+  return sizeForDeployment(planBom(input, withDate(getPlanOrigin(deployed).catalog, input, approved.date)));
 }

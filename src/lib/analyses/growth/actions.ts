@@ -6,6 +6,7 @@ import type {MessageParams} from "../../common/text/message-template.js";
 import {toSentenceCase} from "../../common/text/sentence-case.js";
 import {formatMessage, formatVariant} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
+import {getBomTierContainingRole} from "../../inputs/tiers/registry.js";
 import {getCapacityLimitRow} from "../../model/base/context.js";
 import {formatForecastDate, isDueWithinOneMonth} from "../../model/base/forecast-dates.js";
 import {formatLimitUsage} from "../../model/base/limits.js";
@@ -93,6 +94,7 @@ export function buildActionPlan(forecast: GrowthForecast, catalog: Catalog): Act
     ...forecast.periods.flatMap(({start: month}) => [
       ...scaleOutTasks(month, forecast),
       ...nodeTasks(month, forecast),
+      ...tierNodeTasks(month, forecast),
       ...orderTasks(month, forecast)
     ]),
     ...vmTasks(forecast),
@@ -111,7 +113,7 @@ export function buildActionPlan(forecast: GrowthForecast, catalog: Catalog): Act
     const isFirst = date === start && !shortage;
     const isOrdered =
       kind === "order" &&
-      !["objects", "nodes", "pool-outgrown", "start"].includes(id) &&
+      !["objects", "nodes", "tier-nodes", "pool-outgrown", "start"].includes(id) &&
       isDueWithinOneMonth(orderBy, today);
     const arrival = isOrdered && computeDeliveryDate(scenario, today);
     const delivery = arrival && arrival > (isFirst ? today : date) && formatLongDate(arrival);
@@ -283,6 +285,24 @@ function nodeTasks(month: number, forecast: GrowthForecast): Task[] {
   });
 }
 
+/** Returns the step for the tiers that join a running management cluster, or that grow beside it. */
+function tierNodeTasks(month: number, forecast: GrowthForecast): Task[] {
+  const {fleet, period} = forecast.months[month] as GrowthForecastMonth;
+  const changed = getOrder(forecast, month).filter(
+    ({kind, role}) => kind === "node" && role !== "control-plane" && role !== "platform"
+  );
+  const added = changed.filter(({quantity}) => quantity > 0);
+  if (!added.length || !period.plan.bill.some(isOwnedPool)) return [];
+
+  const params = {
+    nodes: sumQuantity(added, "node"),
+    tiers: [...new Set(added.flatMap(({role}) => (role ? getBomTierContainingRole(role).name : [])))],
+    isResize: changed.length > added.length,
+    clusters: period.plan.scenario.clusters
+  };
+  return [{kind: "order", id: "tier-nodes", deadline: withoutLeadTime(fleet.date), params}];
+}
+
 /**
  * Converts a month's order to action plan steps, normally one. The first month gets two if it both reserves capacity on
  * existing hosts and orders more hosts.
@@ -416,7 +436,12 @@ function flagTasks(forecast: GrowthForecast): Task[] {
   const worst = greatest(exceeded, ({withoutFlags}) => withoutFlags.utilisation);
   if (!worst) return [];
 
-  const params = {use: formatLimitUsage(worst.withoutFlags), clusters: worst.clusters, isBuilt: forecast.stock.isBuilt};
+  const params = {
+    use: formatLimitUsage(worst.withoutFlags),
+    clusters: worst.clusters,
+    isBuilt: forecast.stock.isBuilt,
+    isApproved: growth.scenario.approved !== null
+  };
   const path = `growth.${findLastCoveredMonth(forecast, worst.start).fleet.month}.limits.${worst.id}.withoutFlags.utilisation`;
   return [{kind: "flags", id: "flags", why: "flags", deadline: withoutLeadTime(growth.start), params, path}];
 }

@@ -18,5 +18,7 @@ export function describeLateDelivery(forecast: GrowthForecast): string {
   const runsOut = getRunway(forecast)
     .listThrough(month)
     .some(({kind}) => kind === "hardware" || kind === "management");
-  return runsOut ? `Capacity runs out before an order can arrive, on ${formatLongDate(arrival)}.` : "";
+  return runsOut
+    ? `Capacity runs out before an order can arrive. The earliest delivery is on ${formatLongDate(arrival)}.`
+    : "";
 }

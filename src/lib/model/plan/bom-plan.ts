@@ -128,6 +128,17 @@ export function findPeakMonth({end, plan: {scenario}}: Period, growth: GrowthFor
   return range(end + 1).findLast((month) => isFleetSmallerOrEqual(projectFleetAtMonth(month, growth), scenario)) ?? 0;
 }
 
+/**
+ * Returns the BOM to configure. Approved hardware is shown under today's load, but its configuration must last the
+ * purchase period, as it did before the approval.
+ */
+export const sizeForDeployment = memoize((bomPlan: BomPlan): BomPlan => {
+  const {peak} = bomPlan.ordered.constraints;
+  if (!bomPlan.inputs.approved || !peak) return bomPlan;
+  const {catalog} = getPlanOrigin(bomPlan.ordered);
+  return {...bomPlan, ordered: plan(peak.scenario, catalog, peak.constraints), month: peak.month};
+});
+
 /** Returns whether a BOM carries a larger fleet than today's. */
 export const isSizedForGrowth = ({inputs, ordered}: BomPlan): boolean =>
   !isFleetSmallerOrEqual(ordered.scenario, inputs);

@@ -3,6 +3,7 @@
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
+import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
 import {approvePlan} from "../../../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {buildLimitUtilizationForecast} from "../../../../src/lib/analyses/growth/limits-forecast.js";
@@ -155,6 +156,25 @@ describe("a running cluster", () => {
     expect(total).toBeGreaterThan(9);
     expect(counts).toEqual({owned: 9, added: total - 9, ordered: total - 9});
     expect(countNodes(approve(input))).toEqual({total, owned: total, added: 0, ordered: 0});
+  });
+
+  test("has its new nodes and bucket in the purchase list and in Next steps", () => {
+    const result = forecast(withTiers);
+    const items = readItems(withTiers);
+    const {total} = countNodes(withTiers);
+    const bucket = buildBom(result.plan).lines.find(({objectTB}) => objectTB)?.objectTB;
+
+    expect(sum(items, ({Unit, Quantity}) => (Unit === "machines" ? Number(Quantity) : 0))).toBe(total - 9);
+    expect(items.find(({Unit}) => Unit === "TB")?.Quantity).toBe(String(bucket));
+    expect(buildActionPlan(result, result.catalog).map(({what}) => what)).toContain(
+      `Add ${total - 9} nodes for Dedicated etcd and Thanos`
+    );
+  });
+
+  test("has licenses for today's workload clusters, and orders those for its growth", () => {
+    // Each cluster has 17 workers with 8 vCPU, and 60 clusters grow to 72.
+    const items = readItems({clusters: 60, machines: 1_200, ownNodes});
+    expect(items.find(({Item}) => Item?.endsWith("workload clusters"))?.Quantity).toBe(String(12 * 17 * 8));
   });
 
   test("orders a canary that is added after an approval", () => {

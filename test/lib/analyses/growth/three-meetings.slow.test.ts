@@ -5,6 +5,7 @@ import {csvParse} from "d3-dsv";
 import * as fc from "fast-check";
 import {expect, test} from "vitest";
 import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
+import {sumBomLines} from "../../../../src/lib/analyses/bom/groups.js";
 import {approvePlan} from "../../../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth, type GrowthForecast} from "../../../../src/lib/analyses/growth/forecast.js";
 import {getFirstOrder} from "../../../../src/lib/analyses/growth/orders/pending.js";
@@ -104,6 +105,11 @@ function expectBomCovered(result: GrowthForecast): void {
 
   const nodes = sum(buildBom(result.plan).lines, ({vcpu, quantity}) => (vcpu ? quantity : 0));
   expect(count(isNode)).toBeGreaterThanOrEqual(nodes);
+  // A cloud's bucket is billed by usage, and one on servers is ordered as drives.
+  if (result.plan.design.hosts[0]?.kind === "reserved")
+    expect(count(({kind}) => kind === "objectTB")).toBeGreaterThanOrEqual(
+      sumBomLines(buildBom(result.plan).lines).objectTB
+    );
   for (const {region, hosts} of result.plan.cost?.hosts ?? [])
     expect(count((product) => product.unit === "servers" && product.region === region)).toBeGreaterThanOrEqual(
       hosts.plan

@@ -34,6 +34,7 @@ import type {GrowthForecast} from "../forecast.js";
 import {roundToNearestCent} from "../prepayments.js";
 import {getServiceUsage, locateInCloud} from "./cloud-resources.js";
 import {getLineId, identifyLine, type OrderItem, type OrderItemKind, RESERVED, type UndatedItem} from "./item.js";
+import {isNodeLine} from "./nodes.js";
 import {type HardwarePurchase, isHardwarePurchase, listPurchases} from "./purchases.js";
 import {renderItemText} from "./texts.js";
 
@@ -150,9 +151,9 @@ export function describesItem({line, row}: CostRow, item: OrderItem, plan: Plan)
   const machines = findMachines(plan, line.lineId);
   if (!pool || !machines || !["compute", "hosts"].includes(line.kind)) return false;
 
-  const {vcpu, memoryGiB} = item.kind === "node" ? pool : machines;
+  const {vcpu, memoryGiB} = isOwnedPool(pool) ? pool : machines;
   return (
-    isOwnedPool(pool) === (item.kind === "node") &&
+    isNodeLine(pool, plan) === (item.kind === "node") &&
     getLineId(item) === getLineId(identifyLine(pool)) &&
     item.size?.vcpu === vcpu.plan &&
     item.size.memoryGiB === memoryGiB.plan &&

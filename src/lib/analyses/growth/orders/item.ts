@@ -115,7 +115,8 @@ export function identifyLine({role, component, managementCluster}: PlanBomLine):
 /** Returns the ID of a product's line, or `undefined` for a product that several lines share, such as a server. */
 export const getLineId = ({line, role}: Pick<Product, "line" | "role">): string | undefined => line?.id ?? role;
 
-export const nameLine = ({line, role}: Product): string => line?.name ?? (role ? getBomRoleDisplayName(role) : "");
+export const nameLine = ({line, role}: Pick<Product, "line" | "role">): string =>
+  line?.name ?? (role ? getBomRoleDisplayName(role) : "");
 
 export const getProductKey = (product: Product): string =>
   [product.kind, product.name, product.specification, product.region, getLineId(product)].join("\n");
@@ -182,10 +183,12 @@ export function listByVm(items: readonly OrderItem[]): OrderItem[] {
     .filter(({quantity}) => quantity > 0);
 }
 
-/** Lists an itemized order as a purchase. A VM on existing hosts is left out, unless it has a price of its own. */
+/** Lists an itemized order as a purchase. Capacity on existing hosts stands for its VMs, unless they have prices. */
 export function listByCapacity(items: readonly OrderItem[]): OrderItem[] {
   const isReservedVm = ({kind, priceNote}: OrderItem) => kind === "vm" && priceNote === RESERVED.priceNote;
-  return items.some(isReservedVm) ? items.filter((item) => !isReservedVm(item)) : listByVm(items);
+  return items.some(isReservedVm) && items.some(isCapacity)
+    ? items.filter((item) => !isReservedVm(item))
+    : listByVm(items);
 }
 
 /** Returns whether a product is a VM on the plan's own servers, which is created instead of ordered. */

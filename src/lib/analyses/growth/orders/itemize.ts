@@ -157,15 +157,16 @@ function countSpares({kind, quantity, total}: OrderItem, line: CostLineItem, {co
   return servers && !joinsOthers && quantity >= servers.required ? servers.reserve : 0;
 }
 
-/** Returns the dates of the part of an order that an item belongs to, on premises or in a cloud. */
+/** Returns the dates of the part of an order that an item belongs to: on premises, in a cloud, or a running cluster. */
 function findOrderDates(
   item: UndatedItem,
   order: readonly OrderItem[],
   {start, settings, scenario}: GrowthForecastInputs,
   neededBy: string | undefined
 ): Pick<OrderItem, "orderBy" | "neededBy"> {
-  const isOnPremises = ({cloudRegion}: UndatedItem) => cloudRegion === undefined && scenario.priceBook === "onprem";
-  const items = order.filter((other) => isOnPremises(other) === isOnPremises(item));
+  const getPart = ({kind, cloudRegion}: UndatedItem) =>
+    kind === "node" ? kind : cloudRegion === undefined && scenario.priceBook === "onprem" ? "on-premises" : "cloud";
+  const items = order.filter((other) => getPart(other) === getPart(item));
   if (!neededBy)
     return {
       orderBy: min(items, ({orderBy}) => orderBy) ?? start,

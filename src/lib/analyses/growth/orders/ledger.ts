@@ -35,6 +35,7 @@ import {
 import {addHypervisorLicense, listLicenseHoldings} from "./licenses.js";
 import {listNodeHoldings} from "./nodes.js";
 import {listAssetItems, listLotHoldings, listOneTimeCostItems} from "./prepaid-items.js";
+import {listOwnedBuckets, listRunningBuckets} from "./running-buckets.js";
 import type {Ledger} from "./schedule.js";
 import {assignReservedVms, growBareMetalNodes, listVmHoldings} from "./vms.js";
 
@@ -52,7 +53,10 @@ export function buildLedger(
   catalog: Catalog
 ): Pick<Ledger, "installed" | "orders"> {
   const highestCounts = new Map(countClustersByRegion(planInstalledNodes(current) ?? periods[0].plan));
-  let held = listOpeningHoldings(current, stock, periods[0]);
+  let held = [
+    ...listOpeningHoldings(current, stock, periods[0]),
+    ...listOwnedBuckets(periods[0], planInstalledNodes(current))
+  ];
   const installed = [
     ...listLotHoldings(ownedLots, current),
     ...listLicenseHoldings(ownedLots, current, catalog),
@@ -62,7 +66,7 @@ export function buildLedger(
   const orders = prepayments.flatMap((prepayment, month) => {
     const {start, plan, design} = periods.findLast((period) => period.start <= month) as Period;
     const before = held;
-    if (month === start) held = listHoldings(plan, design.hosts);
+    if (month === start) held = [...listHoldings(plan, design.hosts), ...listRunningBuckets({plan, design})];
 
     // Servers and commitments can also expire within a period.
     const prepaid = listAssetItems(prepayment, plan);

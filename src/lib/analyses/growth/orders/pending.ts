@@ -13,6 +13,7 @@ import {
   getOwnedHardware,
   hasRunningPools
 } from "../../../inputs/scenario/approval.js";
+import {getFleetSize} from "../../../inputs/scenario/fleet/normalize.js";
 import {listCustomVmSizes} from "../../../inputs/scenario/vm-sizes.js";
 import {HYPERVISOR_LICENSE_NAME} from "../../../model/cost/licenses.js";
 import {listOwnedServers} from "../../../model/cost/owned-servers.js";
@@ -183,6 +184,7 @@ function startsEmpty({ownedBefore, design}: Approval, items: readonly UndatedIte
 /** Returns the first order, with the licenses for the first period's nodes. */
 export function getFirstOrder(forecast: GrowthForecast): FirstOrder {
   return {
+    today: getFleetSize(forecast.current.scenario),
     items: getOrder(forecast, 0),
     approved: listPendingItems(forecast),
     due: listOrders(forecast)

@@ -8,6 +8,7 @@ import {evaluateAsNumbers} from "../../../common/engine/value.js";
 import {formatCount, formatNumber, formatPercent} from "../../../common/text/format.js";
 import {formatMessage} from "../../../inputs/catalog/messages.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
+import type {FleetSize} from "../../../inputs/scenario/fleet/normalize.js";
 import {findIncludingProduct, getLicensedPlatformName} from "../../../inputs/scenario/platform-license.js";
 import {usesBareMetalNodes} from "../../../inputs/scenario/scenario.js";
 import {describeServerSize} from "../../../inputs/scenario/server-spec.js";
@@ -35,6 +36,7 @@ import {getCurrentPrice} from "../../../model/cost/paid-prices.js";
 import {findCeph, spreadCephDrives} from "../../../model/design/hosts.js";
 import {computeHostUtilization, type HostUtilization, measureHosts} from "../../../model/evaluation/host-usage.js";
 import {scaleAsApproved} from "../../../model/fleet/approved-peaks.js";
+import {withFleetSize} from "../../../model/fleet/projection.js";
 import {listOwnedHosts, planInstalledNodes} from "../../../model/plan/existing-design.js";
 import type {Plan} from "../../../model/plan/plan.js";
 import {DRIVE_BAYS, findOwnedSetSize} from "../../../model/sizes/drive-bays.js";
@@ -95,6 +97,8 @@ export type Purchase = HardwarePurchase | LicensePurchase;
 
 /** What a forecast's first order buys, and what its nodes need in licenses. */
 export interface FirstOrder extends LicenseCounts {
+  /** Today's fleet, which has its licenses if the management cluster is running. */
+  readonly today: FleetSize;
   readonly items: readonly OrderItem[];
   /** What is approved but not delivered. */
   readonly approved: readonly OrderItem[];
@@ -328,7 +332,11 @@ function listPlatformLicenses(
 
     // An approved plan that adds no nodes needs no more licenses for them.
     const covered = scenario.approved && firstOrder?.items.length === 0 ? firstOrder.licenses[id] : undefined;
-    const owned = Math.max(countOwnedUnits(id, plan, catalog), covered ?? 0, countApprovedUnits(id, scenario));
+    const owned = Math.max(
+      countOwnedUnits(id, plan, catalog, firstOrder?.today),
+      covered ?? 0,
+      countApprovedUnits(id, scenario)
+    );
     const missing = Math.max(0, required - owned);
     const quantity = Math.max(missing, (firstOrder?.licenses[id] ?? 0) - owned);
     const lines = isWorkload ? cost?.workloadLicenses?.lines : cost?.lines;
@@ -356,7 +364,7 @@ function listPlatformLicenses(
 }
 
 /** Counts the licenses of the approved plan, or else those of the running nodes and their fleet. */
-function countOwnedUnits(id: LicenseUnit, plan: Plan, catalog: Catalog): number {
+function countOwnedUnits(id: LicenseUnit, plan: Plan, catalog: Catalog, today: FleetSize | undefined): number {
   const {scenario} = plan;
   const {approved} = scenario;
   const {provisioned, cost} = planInstalledNodes(plan) ?? {};
@@ -364,7 +372,7 @@ function countOwnedUnits(id: LicenseUnit, plan: Plan, catalog: Catalog): number 
 
   const fleet = approved
     ? {...scaleAsApproved(scenario, approved.clusters[0] ?? 1), machines: approved.machines}
-    : scenario;
+    : withFleetSize(scenario, today ?? scenario);
   return countUnits(id, {scenario: fleet, ...(provisioned && cost && {provisioned, cost})}, catalog);
 }
 

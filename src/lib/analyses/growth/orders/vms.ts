@@ -10,9 +10,9 @@ import {listCustomVmSizes, type NodeShape} from "../../../inputs/scenario/vm-siz
 import type {PlanBomLine} from "../../../model/base/bill.js";
 import {getHostRegion} from "../../../model/base/host-region.js";
 import {findLineCost} from "../../../model/cost/bom-costs.js";
-import {isOwnedPool} from "../../../model/design/design.js";
 import type {Plan} from "../../../model/plan/values.js";
 import {getLineId, getProductKey, type Holding, identifyLine, mergeHoldings, type Product} from "./item.js";
+import {isNodeLine} from "./nodes.js";
 
 function describeVm(size: NodeShape, region: string, scenario: Scenario): Product {
   const listed = listCustomVmSizes(scenario.vmSizes).find(
@@ -26,7 +26,7 @@ function describeVm(size: NodeShape, region: string, scenario: Scenario): Produc
 /** Lists the VMs of each pool and size in each region. Running nodes are listed separately. */
 export function listVmHoldings(plan: Plan): Holding[] {
   const {cost, bill, scenario, provisioned} = plan;
-  const owned = bill.filter(isOwnedPool).map(({id}) => id);
+  const owned = bill.filter((line) => isNodeLine(line, plan)).map(({id}) => id);
   const pools = provisioned?.lines.filter(({hosts, lineId}) => hosts !== null && !owned.includes(lineId)) ?? [];
   const lines = index(bill, ({id}) => id);
   const isOnServers = Boolean(cost?.hosts.length);
