@@ -172,9 +172,9 @@ describe("a running cluster", () => {
   });
 
   test("has licenses for today's workload clusters, and orders those for its growth", () => {
-    // Each cluster has 17 workers with 8 vCPU, and 60 clusters grow to 72.
-    const items = readItems({clusters: 60, machines: 1_200, ownNodes});
-    expect(items.find(({Item}) => Item?.endsWith("workload clusters"))?.Quantity).toBe(String(12 * 17 * 8));
+    // Each cluster has 17 workers with 8 vCPU, and 150 clusters grow to 180.
+    const items = readItems({clusters: 150, machines: 3_000, ownNodes: {...ownNodes, workers: 3}});
+    expect(items.find(({Item}) => Item?.endsWith("workload clusters"))?.Quantity).toBe(String(30 * 17 * 8));
   });
 
   test("orders a canary that is added after an approval", () => {

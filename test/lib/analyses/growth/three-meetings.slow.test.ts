@@ -56,6 +56,8 @@ const meeting = fc.record({
   licenseUsd: fc.constantFrom(0, 150, 190)
 });
 
+type Meeting = typeof meeting extends fc.Arbitrary<infer Value> ? Value : never;
+
 const forecast = (input: ScenarioInput, today: string) => forecastGrowth(input, getCatalog(input), today);
 
 function reopen(input: ScenarioInput): ScenarioInput {
@@ -151,6 +153,13 @@ async function countEverywhere(result: GrowthForecast): Promise<Record<string, n
   };
 }
 
+/** A running cluster gets a second management cluster, and with it a reservation. */
+const scalesOut: [Meeting, Meeting, Meeting] = [
+  {monthsLater: 1, growth: 1.4, change: {}, licenseUsd: 0},
+  {monthsLater: 1, growth: 1, change: {}, licenseUsd: 0},
+  {monthsLater: 1, growth: 1.4, change: {centraliseMetrics: true}, licenseUsd: 0}
+];
+
 test("earlier orders never change, orders cover the BOM, and every page and file has the same quantities", async () => {
   const meetings = fc.tuple(meeting, meeting, meeting);
   const property = fc.asyncProperty(hosting, fc.integer({min: 20, max: 500}), meetings, async (place, size, agenda) => {
@@ -189,5 +198,9 @@ test("earlier orders never change, orders cover the BOM, and every page and file
       listed = [...listed, ...nowApproved];
     }
   });
-  await fc.assert(property, {numRuns: tries(400, 60)});
+  await fc.assert(property, {
+    numRuns: tries(400, 60),
+    includeErrorInReport: true,
+    examples: [[{ownNodes}, 494, scalesOut]]
+  });
 }, 900_000);

@@ -183,7 +183,9 @@ export function measureCapacity({kind, name, region}: OrderItem, line: CostLineI
     const [type, sizeGiB] = isSystemDisk(line) ? [systemDisk?.item, systemGiB] : [disk?.item, dataGiB];
     return name === `${type} volumes` ? sizeGiB : 0;
   }
-  if (line.kind !== "hosts") return 0;
+  // A reservation leaves out running nodes.
+  const pool = findBomLine(line, plan);
+  if (line.kind !== "hosts" || (pool && isOwnedPool(pool))) return 0;
   if (kind === "diskGiB") return dataGiB + systemGiB;
   return kind === "vcpu" || kind === "memoryGiB" ? machines[kind].plan : 0;
 }

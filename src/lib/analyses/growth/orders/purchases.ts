@@ -125,7 +125,7 @@ export function listPurchases(plan: Plan, catalog: Catalog, firstOrder?: FirstOr
     ...hardware,
     ...listHypervisorLicenses(hardware, plan, catalog),
     ...listPlatformLicenses("management-license", plan, catalog, firstOrder),
-    ...listPlatformLicenses("workload-license", plan, catalog)
+    ...listPlatformLicenses("workload-license", plan, catalog, firstOrder)
   ];
 }
 
