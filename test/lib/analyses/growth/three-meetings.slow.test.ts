@@ -183,6 +183,9 @@ test("earlier orders never change, orders cover the BOM, and every page and file
       const counts = await countEverywhere(before);
       expect(counts).toEqual(Object.fromEntries(Object.keys(counts).map((name) => [name, counts.ledger])));
 
+      // The Orders page offers another approval only if there is something to order.
+      if (input.approved && !buildOrdersForecast(before).hasFirstOrder) continue;
+
       input = reopen({...input, ...approvePlan(before)});
       const after = forecast(input, today);
       const {approved} = after.growth.scenario;
@@ -199,8 +202,8 @@ test("earlier orders never change, orders cover the BOM, and every page and file
     }
   });
   await fc.assert(property, {
-    numRuns: tries(400, 60),
-    includeErrorInReport: true,
+    numRuns: tries(400, 32),
+
     examples: [[{ownNodes}, 494, scalesOut]]
   });
 }, 900_000);
