@@ -27,9 +27,12 @@ export function judgeRunningCluster({current, catalog}: GrowthForecast): Running
   const measure = (spareNodes: number) => {
     const ownNodes = {...scenario.ownNodes};
     for (const key of ["controlPlanes", "workers"]) if (ownNodes[key]) ownNodes[key] += spareNodes;
-    return (planInstalledNodes(plan({...scenario, ownNodes, headroomPercent: 0}, catalog)) as Plan).evaluation;
+    const {bill, evaluation} = planInstalledNodes(plan({...scenario, ownNodes, headroomPercent: 0}, catalog)) as Plan;
+    // A tier that is yet to be ordered says nothing about the running nodes.
+    const {pools, limits} = evaluation.violations;
+    return {limits, pools: pools.filter(({role}) => bill.some((line) => line.role === role))};
   };
-  const {pools, limits} = measure(0).violations;
+  const {pools, limits} = measure(0);
   const needsAnotherCluster = current.management.clusters > (planInstalledNodes(current)?.management.clusters ?? 1);
   if (limits.length && needsAnotherCluster) return "too-small";
   if (!pools.length) return lacksSpareControlPlane(scenario) ? "not-redundant" : "fits";
@@ -37,9 +40,7 @@ export function judgeRunningCluster({current, catalog}: GrowthForecast): Running
   // Every pool is sized with one node down, so one more node stands for all of them being up. Replicas that must not
   // share a node, and NKP's own default pool, still run.
   const overloaded = pools.filter(({defaultWorkerFit}) => !defaultWorkerFit).map(({role}) => role);
-  const isTooSmall = measure(1).violations.pools.some(
-    ({role, resource}) => overloaded.includes(role) && resource !== "nodes"
-  );
+  const isTooSmall = measure(1).pools.some(({role, resource}) => overloaded.includes(role) && resource !== "nodes");
   return isTooSmall ? "too-small" : "not-redundant";
 }
 

@@ -21,6 +21,7 @@ import type {BomPlan} from "../../model/plan/bom-plan.js";
 import {isSizedForGrowth} from "../../model/plan/bom-plan.js";
 import {keepBucket, scaleBucket} from "../../model/plan/bucket-fill.js";
 import {type Capacity, type Ceiling, findCapacity, getCapacity as getPlanCapacity} from "../../model/plan/capacity.js";
+import {hasOwnedPools} from "../../model/plan/existing-design.js";
 import type {Period} from "../../model/plan/periods.js";
 import {
   findEtcdQuotaThreshold,
@@ -244,6 +245,8 @@ function listStages(
         hosts: isFixed && !stock.isShort ? [] : design.hosts,
         scale: (clusters) => scaleScenarioToClusterCount(template, clusters),
         guess: next?.plan.scenario.clusters,
+        // Just above the fleet that first needs Thanos Receive, its few large pods may not fit on running workers.
+        probe: plan.scenario.centraliseMetrics && hasOwnedPools(plan) ? months[end + 1]?.fleet.clusters : undefined,
         bucket: isFixed ? keepBucket(plan) : scaleBucket(plan)
       })
     );

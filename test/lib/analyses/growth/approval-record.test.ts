@@ -9,6 +9,7 @@ import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {buildLimitUtilizationForecast} from "../../../../src/lib/analyses/growth/limits-forecast.js";
 import {buildCostSummaryRows, type ForecastCostTotals} from "../../../../src/lib/analyses/growth/money.js";
 import {getOrder} from "../../../../src/lib/analyses/growth/orders/schedule.js";
+import {judgeRunningCluster} from "../../../../src/lib/analyses/growth/running-cluster.js";
 import {buildOrdersForecast} from "../../../../src/lib/analyses/queries/orders.js";
 import type {Approval} from "../../../../src/lib/inputs/scenario/approval.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
@@ -175,6 +176,14 @@ describe("a running cluster", () => {
     // Each cluster has 17 workers with 8 vCPU, and 150 clusters grow to 180.
     const items = readItems({clusters: 150, machines: 3_000, ownNodes: {...ownNodes, workers: 3}});
     expect(items.find(({Item}) => Item?.endsWith("workload clusters"))?.Quantity).toBe(String(30 * 17 * 8));
+  });
+
+  test("is judged without the tiers that it lacks, and has one capacity", () => {
+    const nodes = {...ownNodes, workerVcpu: 8, workerGiB: 32};
+    const result = forecast({clusters: 150, platform: "cluster-api", centraliseMetrics: true, ownNodes: nodes});
+    const {capacity, capacities} = buildOrdersForecast(result);
+    expect(judgeRunningCluster(result)).toBe("fits");
+    expect(capacities["platform@region-1"]).toBe(`Full at ${capacity.enough}`);
   });
 
   test("orders a canary that is added after an approval", () => {
