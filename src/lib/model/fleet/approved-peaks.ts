@@ -19,7 +19,7 @@ export function listOutgrownPeaks(scenario: Scenario, catalog: Catalog): number[
   if (approved?.periodsFrom === undefined || owned || pools.length) return [];
   if (!listHostsInUse(approved.design).some(({kind}) => kind !== "reserved")) return [];
 
-  const {periodsFrom, clusters: forecast} = approved;
+  const {origin = 0, periodsFrom, clusters: forecast} = approved;
   const horizon = forecast.length - 1;
   const growth = resolveGrowth(scenario, catalog);
   // The approval records no events, and those of today's scenario count from another start.
@@ -27,7 +27,7 @@ export function listOutgrownPeaks(scenario: Scenario, catalog: Catalog): number[
 
   const peaks: number[] = [];
   for (let month = 0; month < horizon;) {
-    month = findCalendarEnd(month, {origin: 0, periodsFrom}, approvedGrowth);
+    month = findCalendarEnd(month, {origin, periodsFrom}, approvedGrowth);
     peaks.push(Math.max(...forecast.slice(0, month + 1)));
   }
   return [...new Set(peaks)].filter((peak) => peak > Number(forecast[0]) && peak < clusters);

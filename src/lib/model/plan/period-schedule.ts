@@ -13,6 +13,8 @@ export interface Periods {
   readonly periods: readonly [Period, ...Period[]];
   /** The month from which periods count. It is 0, or the month in which the opening stock runs out. */
   readonly periodsFrom: number;
+  /** The month in which the first period began. It is negative if an earlier approval set the calendar. */
+  readonly origin: number;
   /** Whether an approved plan has used up its hardware or its first period, so that month 0 needs its order at once. */
   readonly isStockDue: boolean;
 }
@@ -41,6 +43,7 @@ export function planPeriods(inputs: PeriodInputs, limit = Infinity): Periods {
   return {
     periods: periods as [Period, ...Period[]],
     periodsFrom: schedule.periodsFrom,
+    origin: schedule.origin % growth.settings.step,
     isStockDue: schedule.isStockDue && growth.scenario.approved !== null
   };
 }
@@ -144,13 +147,15 @@ function findApprovedCalendar({growth, stock: {isShort}, catalog}: PeriodInputs)
   );
   if (!expected || (isAhead ? isShort : clusters < least - margin)) return undefined;
 
+  const {origin = 0} = approved;
   const periodsFrom = approved.periodsFrom - elapsed;
   const nextOrder =
     approved.periodsFrom > 0 ? approved.periodsFrom : settings.step + (approved.periodsFrom % settings.step);
   return {
-    origin: -elapsed,
+    origin: origin - elapsed,
     periodsFrom,
     isOrderDue: elapsed >= nextOrder,
-    isPastFirstPeriod: elapsed >= Math.min(nextOrder, settings.step) || growth.arrivedClusters > 0
+    isPastFirstPeriod:
+      elapsed >= Math.min(nextOrder, settings.step + (origin % settings.step)) || growth.arrivedClusters > 0
   };
 }

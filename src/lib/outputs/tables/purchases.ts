@@ -125,9 +125,9 @@ function describeApprovedFleet({growth}: GrowthForecast): string {
   const {approved} = growth.scenario;
   if (approved?.periodsFrom === undefined || growth.scenario.growthEvents.length) return "";
 
-  const {periodsFrom, clusters, start} = approved;
+  const {origin = 0, periodsFrom, clusters, start} = approved;
   const settings = {...growth.settings, horizon: clusters.length - 1};
-  const end = findCalendarEnd(0, {origin: 0, periodsFrom}, {...growth, settings});
+  const end = findCalendarEnd(0, {origin, periodsFrom}, {...growth, settings});
   const peak = Math.max(...clusters.slice(0, end + 1));
   return `${formatCount(peak, "clusters")} by ${formatForecastDate(addMonths(start, end))}`;
 }

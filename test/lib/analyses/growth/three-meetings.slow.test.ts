@@ -27,6 +27,7 @@ import {readPurchaseCsv} from "../../../support/tables.js";
 import {tries} from "../../../support/tries.js";
 
 const ownNodes = {controlPlanes: 3, controlPlaneVcpu: 8, controlPlaneGiB: 32, workers: 6, workerVcpu: 8, workerGiB: 32};
+const ownHosts = {hosts: 4, cores: 32, memoryGiB: 256};
 const regions = ["a", "b"].map((name) => ({name, share: 0.5}));
 
 const hosting = fc.constantFrom<ScenarioInput>(
@@ -34,7 +35,7 @@ const hosting = fc.constantFrom<ScenarioInput>(
   {hosts: "new", regions, layout: "regional"},
   {},
   {vmSizes: ["4x16@120", "8x32@200", "16x64@390", "32x256@1100"]},
-  {ownHosts: {hosts: 4, cores: 32, memoryGiB: 256}},
+  {ownHosts},
   {ownNodes},
   {provider: "aws"},
   {provider: "azure", commitment: "1yr"}
@@ -160,19 +161,28 @@ const scalesOut: [Meeting, Meeting, Meeting] = [
   {monthsLater: 1, growth: 1.4, change: {centraliseMetrics: true}, licenseUsd: 0}
 ];
 
+/** The last approval comes in the middle of a purchase period, which must not start again. */
+const addsTiers: [Meeting, Meeting, Meeting] = [
+  {monthsLater: 1, growth: 1, change: {}, licenseUsd: 0},
+  {monthsLater: 1, growth: 1, change: {etcdNodes: "own"}, licenseUsd: 0},
+  {monthsLater: 3, growth: 1.1, change: {centraliseMetrics: true}, licenseUsd: 0}
+];
+
 test("earlier orders never change, orders cover the BOM, and every page and file has the same quantities", async () => {
   const meetings = fc.tuple(meeting, meeting, meeting);
   const property = fc.asyncProperty(hosting, fc.integer({min: 20, max: 500}), meetings, async (place, size, agenda) => {
     // With this lead time, an order on premises is still in the files at the next meeting.
     let input: ScenarioInput = {...place, clusters: size, horizon: 24, leadMonths: 8};
+    let clusters = size;
     let today = "2026-12-15";
     const records: ReturnType<typeof readRecord>[] = [];
     let listed: string[] = [];
 
     for (const {monthsLater, growth, change, licenseUsd} of agenda) {
       today = addMonths(today, monthsLater);
+      clusters = Math.round(clusters * growth);
       const prices = place.hosts === "new" && licenseUsd > 0 && {prices: {[HYPERVISOR_LICENSE_PRICE_ID]: licenseUsd}};
-      input = reopen({...input, ...change, ...prices, clusters: Math.round(Number(input.clusters) * growth)});
+      input = reopen({...input, ...change, ...prices, clusters});
       const before = forecast(input, today);
       const onScreen = readPurchaseList(before);
 
@@ -182,9 +192,6 @@ test("earlier orders never change, orders cover the BOM, and every page and file
       expectBomCovered(before);
       const counts = await countEverywhere(before);
       expect(counts).toEqual(Object.fromEntries(Object.keys(counts).map((name) => [name, counts.ledger])));
-
-      // The Orders page offers another approval only if there is something to order.
-      if (input.approved && !buildOrdersForecast(before).hasFirstOrder) continue;
 
       input = reopen({...input, ...approvePlan(before)});
       const after = forecast(input, today);
@@ -204,6 +211,9 @@ test("earlier orders never change, orders cover the BOM, and every page and file
   await fc.assert(property, {
     numRuns: tries(400, 32),
 
-    examples: [[{ownNodes}, 494, scalesOut]]
+    examples: [
+      [{ownNodes}, 494, scalesOut],
+      [{ownHosts}, 20, addsTiers]
+    ]
   });
 }, 900_000);
