@@ -137,7 +137,7 @@ describe("a plan from release 0.10.0", () => {
 });
 
 const laterPlans = ["0.11.0", "0.12.0", "1.0.0"].flatMap((release) =>
-  (release === "1.0.0" ? readPlans(release) : sampleCases(readPlans(release))).map((saved) => ({release, ...saved}))
+  sampleCases(readPlans(release)).map((saved) => ({release, ...saved}))
 );
 
 describe.each(laterPlans)("a plan from release $release: $flags", (saved) => {

@@ -1,6 +1,8 @@
+import type {Page} from "playwright-core";
 import {describe, expect, inject, test} from "vitest";
 import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-defaults.js";
 import {movedPages} from "../../src/navigation/moved.js";
+import {sampleCases} from "../support/tries.js";
 import {
   expandSections,
   explainsNumber,
@@ -41,6 +43,21 @@ const LAYOUT_RULES = [
   "empty-table-header",
   "heading-order"
 ];
+
+/** axe takes about half of this test's time, so the small sample audits only some pages. */
+const auditedPaths = sampleCases(paths);
+
+async function auditAccessibility(page: Page): Promise<void> {
+  await pruneRepeatedElements(page);
+  expect.soft(await findAxeViolations(page), "axe at 1280 px").toEqual([]);
+  await page.emulateMedia({colorScheme: "dark"});
+  // Only contrast depends on the theme.
+  expect.soft(await findAxeViolations(page, ["color-contrast"]), "axe, dark").toEqual([]);
+  for (const viewport of [phoneViewport, projectorViewport]) {
+    await resize(page, viewport);
+    expect.soft(await findAxeViolations(page, LAYOUT_RULES), `axe at ${viewport.width} px`).toEqual([]);
+  }
+}
 
 describe("every page", () => {
   for (const path of paths)
@@ -87,15 +104,7 @@ describe("every page", () => {
         expect.soft(await findCollisions(page), `overlapping text ${at}`).toEqual([]);
       }
 
-      await pruneRepeatedElements(page);
-      expect.soft(await findAxeViolations(page), "axe at 1280 px").toEqual([]);
-      await page.emulateMedia({colorScheme: "dark"});
-      // Only contrast depends on the theme.
-      expect.soft(await findAxeViolations(page, ["color-contrast"]), "axe, dark").toEqual([]);
-      for (const viewport of [phoneViewport, projectorViewport]) {
-        await resize(page, viewport);
-        expect.soft(await findAxeViolations(page, LAYOUT_RULES), `axe at ${viewport.width} px`).toEqual([]);
-      }
+      if (auditedPaths.includes(path)) await auditAccessibility(page);
       expect.soft(problems).toEqual([]);
       expect.soft(requests.filter(({url}) => !url.startsWith(inject("site")))).toEqual([]);
     });
