@@ -9,7 +9,7 @@ export interface BomColumn<Key extends string = keyof BomTotals> {
   readonly heading: string;
   /** The name of the column in the library's rows and in plan JSON. */
   readonly field: string;
-  /** Whether the Overview's tier table has room for it. */
+  /** Whether the Overview's tier table shows it. */
   readonly isOnOverview?: boolean;
 }
 

@@ -317,7 +317,7 @@ export interface SavedScenarios {
 }
 
 const SAVED_SCENARIOS_SCHEMA_ID = "headroom.saved/1";
-/** A query holds the whole record of an approval. Browser storage has room for about 5 million characters. */
+/** A query holds the whole record of an approval. Browser storage holds about 5 million characters. */
 const MAX_SAVED_QUERY_LENGTH = 4_000_000;
 
 /** Parses the list of scenarios in browser storage. It reports invalid text in `problem` instead of throwing. */

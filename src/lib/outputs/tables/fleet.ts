@@ -31,7 +31,14 @@ const GROWTH = "Fleet growth";
 
 export function formatFleetCsv(scenario: Scenario): string {
   // "Control plane" alone could also mean the replicas of a hosted one.
-  const columns = {...fleetColumns, controlPlaneMachines: "Control plane machines"};
+  const columns = {
+    ...fleetColumns,
+    controlPlaneMachines: "Control plane machines",
+    // Without control plane machines, nothing else shows an import that the sizes are per cluster.
+    ...(listTableRows(scenario).every((row) => !sumRows([row]).controlPlaneMachines) && {
+      workers: "Workers per cluster"
+    })
+  };
   const locations = parseLocations(scenario.regionLocations);
   const growth = formatFleetGrowth(scenario);
   const rows = listExportedRows(scenario).map((row) => ({
