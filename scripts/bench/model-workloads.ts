@@ -1,7 +1,6 @@
 // Defines the work that the model benchmark measures. It imports only types, so it can run against any commit.
 
 import type * as tables from "../../src/data/embedded-tables.js";
-import type {searchDesigns} from "../../src/lib/analyses/designs/search.js";
 import type {forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import type {plan} from "../../src/lib/model/plan/plan.js";
@@ -11,8 +10,7 @@ interface Model extends Pick<typeof tables, "books" | "catalog"> {
   readonly library: typeof library;
   readonly plan: typeof plan;
   readonly forecastGrowth: typeof forecastGrowth;
-  /** A commit without the search runs one forecast instead. */
-  readonly searchDesigns: typeof searchDesigns | undefined;
+  readonly searchDesigns: (...args: Parameters<typeof forecastGrowth>) => unknown;
 }
 
 /** Asks for the CPU milliseconds of one call per fleet, or for the heap in MB after a number of plans. */
@@ -90,10 +88,9 @@ export function serveWorkloads(model: Model): void {
     plan: (fleet: Fleet) => JSON.stringify(model.library.plan(fleet)),
     forecast,
     approved: forecast,
-    search: (fleet: Fleet) =>
-      (model.searchDesigns ?? model.forecastGrowth)({...fleet, horizon: 36}, catalogs[fleet.priceBook], TODAY),
+    search: (fleet: Fleet) => model.searchDesigns({...fleet, horizon: 36}, catalogs[fleet.priceBook], TODAY),
     survive: (fleet: Fleet) =>
-      model.searchDesigns?.({...fleet, horizon: 36, survive: "management-cluster"}, catalogs[fleet.priceBook], TODAY),
+      model.searchDesigns({...fleet, horizon: 36, survive: "management-cluster"}, catalogs[fleet.priceBook], TODAY),
     risk: (fleet: Fleet) => model.library.risk(fleet, {draws: 500})
   };
 

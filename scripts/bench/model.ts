@@ -1,7 +1,6 @@
 // Measures the CPU time and heap of the model. Each checkout is bundled and runs in its own process.
 
 import {type ChildProcess, fork} from "node:child_process";
-import {existsSync} from "node:fs";
 import {resolve} from "node:path";
 import {build} from "esbuild";
 import {formatNumber} from "../../src/lib/common/text/format.js";
@@ -69,16 +68,16 @@ function ask(model: ChildProcess, request: ModelRequest): Promise<number[]> {
 /** Bundles a checkout's model with the current workloads, and returns the path of the program. */
 async function bundleModel(root: string): Promise<string> {
   const locate = (stage: string, file: string) => JSON.stringify(locateModule(root, stage, file));
-  const search = ["designs/search.ts", "search/search.ts"].find((file) =>
-    existsSync(locateModule(root, "analyses", file))
-  );
   const contents = `
     import * as library from "./src/library.js";
     import {catalog, books} from "./src/data/embedded-tables.js";
     import {plan} from ${locate("model", "plan/plan.ts")};
     import {forecastGrowth} from ${locate("analyses", "growth/forecast.ts")};
-    ${search ? `import {searchDesigns} from ${locate("analyses", search)}` : "const searchDesigns = undefined"};
+    import {createFleet} from ${locate("analyses", "designs/candidates/settings.ts")};
+    import {listOptions} from ${locate("analyses", "designs/options/list.ts")};
+    import {runSteps} from ${locate("analyses", "designs/steps.ts")};
     import {serveWorkloads} from ${JSON.stringify(resolve("scripts/bench/model-workloads.ts"))};
+    const searchDesigns = (...args) => runSteps(listOptions(createFleet(...args)));
     serveWorkloads({library, catalog, books, plan, forecastGrowth, searchDesigns});`;
 
   // The bundle finds data/ by a relative path, so it must be as deep below the root as the module that reads it.

@@ -4,6 +4,7 @@ import {Generators} from "observablehq:stdlib";
 import type {FieldKey, ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {createButton} from "./dom.js";
 import type {ControlChoice} from "./state/kept-values.js";
+import {useOffer} from "./state/options.js";
 import type {ScenarioChanges, ScenarioStore} from "./state/store.js";
 
 interface Page {
@@ -31,8 +32,8 @@ export function changeScenario(changes: ScenarioChanges, message = "", choice?: 
 }
 
 /** Applies an offer as a what-if, even if it changes the existing hardware, which is otherwise setup. */
-export function applyOffer(changes: ScenarioChanges, message: string): void {
-  page?.store.tryOut(changes, message);
+export function applyOffer(changes: ScenarioInput, message: string): void {
+  if (page) useOffer(page.store, changes, message);
 }
 
 /** Replaces the whole scenario, and makes it the baseline. */

@@ -22,6 +22,7 @@ import {listenForPrinting} from "./print.js";
 import {createSettingsDrawer} from "./scenario/drawer.js";
 import {createFileMenu} from "./scenario/file-menu.js";
 import {followOptions} from "./scenario/follow-options.js";
+import {followPrices} from "./scenario/follow-prices.js";
 import {listenForDroppedFiles} from "./scenario/open-files.js";
 import {createPrintedWhatIf} from "./scenario/plan-state.js";
 import {createRail} from "./scenario/rail.js";
@@ -70,6 +71,7 @@ export function createScenarioInput<Value = ScenarioInput>(
   );
   resumeTabHistory(store);
   followOptions(store, fetchPriceBook);
+  followPrices(store);
   const drawer = createSettingsDrawer(store);
   const linkProblems = el("div", {class: "link-message", role: "alert"});
   const savedChanges = el("div", {class: "saved-message", role: "status"});

@@ -3,7 +3,6 @@
 import {sum} from "d3-array";
 import {comparePlansOnAllMetrics} from "../../src/lib/analyses/compare/compare.js";
 import {buildDecisionMemo} from "../../src/lib/analyses/compare/memo.js";
-import {planAllLayouts} from "../../src/lib/analyses/designs/candidates/layouts.js";
 import {analyzeZoneClusterAndRegionOutages} from "../../src/lib/analyses/failure/failure.js";
 import {buildForecast, forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
 import {measureColumn} from "../../src/lib/analyses/queries/column.js";
@@ -19,6 +18,7 @@ import {buildPlanFile} from "../../src/lib/outputs/plan-file.js";
 import {formatPlanReport} from "../../src/lib/outputs/plan-text.js";
 import {getCatalog} from "../sizing-properties/fleets.js";
 import {sumBomByTier} from "../support/bom-subtotals.js";
+import {planAllLayouts} from "../support/designs.js";
 import {toOption} from "../support/priced.js";
 import {readBomCsv} from "../support/tables.js";
 import type {Readings} from "./entry-points.js";

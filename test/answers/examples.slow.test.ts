@@ -5,7 +5,6 @@ import {csvParse} from "d3-dsv";
 import {describe, expect, test} from "vitest";
 import {judgeUserDisk} from "../../src/lib/analyses/bom/disk-verdict.js";
 import {describeRequestedDecision} from "../../src/lib/analyses/compare/decision.js";
-import type {DesignReport} from "../../src/lib/analyses/designs/report.js";
 import {describeFailureTolerance, findWorstFailure} from "../../src/lib/analyses/failure/messages.js";
 import {buildGrowthTimeline} from "../../src/lib/analyses/growth/growth-path.js";
 import {
@@ -21,6 +20,7 @@ import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {initialExampleScenario} from "../../src/lib/inputs/scenario/scale-tiers.js";
 import type {BomPlan} from "../../src/lib/model/plan/bom-plan.js";
 import {listFioMisses, parseFioResults} from "../../src/operations/health-check/fio.js";
+import type {reportDesigns} from "../support/designs.js";
 import {reference, verify} from "../support/library.js";
 import {type OpenPlan, openPlan} from "./user.js";
 
@@ -168,7 +168,7 @@ describe("a hosting provider's control planes on Hetzner", () => {
   });
 
   test("get no failover design, because none would survive", async () => {
-    const {designs}: DesignReport = JSON.parse((await plan.run("designs --format json")).output);
+    const {designs}: ReturnType<typeof reportDesigns> = JSON.parse((await plan.run("designs --format json")).output);
     expect(designs).toMatchObject([{failoverReserve: "none", meetsRequirements: true}]);
   });
 
@@ -179,7 +179,9 @@ describe("a hosting provider's control planes on Hetzner", () => {
     expect(saving).toBeGreaterThan(0);
     expect(saving).toBeLessThan(0.05);
 
-    const {headline, designs}: DesignReport = JSON.parse((await two.run("designs --format json")).output);
+    const {headline, designs}: ReturnType<typeof reportDesigns> = JSON.parse(
+      (await two.run("designs --format json")).output
+    );
     expect(headline).toBe("No other design is better in every way");
     expect(designs.find(({isLowestCost}) => isLowestCost)?.tco).toBe(one.forecast().money?.tco);
   });

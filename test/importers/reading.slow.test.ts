@@ -291,7 +291,7 @@ describe("a remembered reading", () => {
     const first = lines("Cluster,Nodes|a,4|b,9");
     const plan = remember(read(first, setRowCounted({}, findKey(read(first), "a"), false)));
     expect(read(lines("Cluster,Nodes|c,1|b,9|a,5"), {}, plan).totals).toEqual({clusters: 2, machines: 10});
-    expect(read(lines("Cluster,Nodes|b,9"), {}, plan).lost).toEqual([expect.stringContaining('"a"')]);
+    expect(read(lines("Cluster,Nodes|b,9"), {}, plan).notes).toEqual([expect.stringContaining('"a"')]);
   });
 
   test.each(['{"columns":{"a":"boxes"}}', '{"sheets":3}', "Nodes=workers"])(

@@ -61,8 +61,13 @@ describe("a real cluster", () => {
     "a,12,x|Total,30,x|b,9,x",
     "a,17,Total|b,17,Total|c,17,x",
     "a,12,x|b,9,x|total,30,x|,51,Grand Total"
-  ])("stays in %s", async (rows) => {
-    const {scenario} = await importList("classes", `Cluster,Nodes,Owner\n${rows.replaceAll("|", "\n")}`);
+  ])("stays in %s, once its name is confirmed", async (rows) => {
+    const list = `Cluster,Nodes,Owner\n${rows.replaceAll("|", "\n")}`;
+    const [, name] = /(?:^|\|)(total),/i.exec(rows) ?? [];
+    const flags = name ? ["--cells", `Cluster:${name}=count`] : [];
+    if (name) expect((await importList("classes", list)).said).toContain(`Count (--cells "${flags[1]}")`);
+
+    const {scenario} = await importList("classes", list, ...flags);
     expect(scenario).toMatchObject({clusters: 3, machines: 51});
   });
 });

@@ -75,6 +75,14 @@ describe("using failover instead of a zone reserve", () => {
     expect((await load(store)).map(summarize)).toEqual(before.map(summarize));
   }, 30_000);
 
+  test("does not suggest a layout that the user removed", async () => {
+    const store = new ScenarioStore(catalog, plan);
+    const {request, name} = (await load(store)).find(({unsurvived}) => unsurvived) as PageColumn;
+    useVariant(store, request, "");
+    deleteOption(store, 1, name);
+    expect((await load(store)).map((column) => column.name)).not.toContain(name);
+  }, 30_000);
+
   test("keeps the zone reserve in the suggestions after the first option is removed", async () => {
     const store = new ScenarioStore(catalog, plan);
     useVariant(store, {optionId: 0, changes: {layout: "regional", survive: "region"}, name: "Failover"}, "");

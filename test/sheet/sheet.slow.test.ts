@@ -10,6 +10,6 @@ const first = 1_000 * Number(process.env.SEED ?? 0);
 /** This meeting moves a locked plan to a cloud, copies it there, and unlocks the copy. */
 const regressions = [180_231_113];
 
-test.each([...range(first + 1, first + 1 + tries(200, 30)), ...regressions])("meeting %i keeps every rule", (seed) => {
+test.each([...range(first + 1, first + 1 + tries(200, 60)), ...regressions])("meeting %i keeps every rule", (seed) => {
   expect(walk(seed)).toEqual([]);
 });

@@ -1,11 +1,26 @@
 // Runs a random meeting on the real store, and lists the rules of the comparison sheet that it breaks.
 
 import {randomLcg} from "d3-random";
-import {deleteOption, getSheet, keepWhatIfAsOption, useVariant} from "../../src/components/state/options.js";
+import {
+  deleteOption,
+  getSheet,
+  keepWhatIfAsOption,
+  requireSurvival,
+  useOffer,
+  useVariant
+} from "../../src/components/state/options.js";
 import {ScenarioStore} from "../../src/components/state/store.js";
 import {formatComparison, parseComparison} from "../../src/lib/analyses/compare/document.js";
 import {confineEdits} from "../../src/lib/analyses/compare/sheet/edit.js";
-import {applyOption, listOwnFacts, type Sheet, updateOption} from "../../src/lib/analyses/compare/sheet/sheet.js";
+import {
+  applyOption,
+  findOption,
+  getSelected,
+  isHeld,
+  listOwnFacts,
+  type Sheet,
+  updateOption
+} from "../../src/lib/analyses/compare/sheet/sheet.js";
 import {parseSheet} from "../../src/lib/analyses/compare/sheet/stored.js";
 import {listHostingChoices} from "../../src/lib/analyses/designs/candidates/providers.js";
 import {createFleet, omitUnchanged} from "../../src/lib/analyses/designs/candidates/settings.js";
@@ -31,10 +46,14 @@ import {
 import {HYPERVISOR_LICENSE_PRICE_ID as LICENSE, switchToBareMetal} from "../../src/lib/model/cost/licenses.js";
 import {planBom} from "../../src/lib/model/plan/bom-plan.js";
 import {catalog} from "../support/library.js";
+import {listRedesigns} from "./architecture.js";
 import {at, books, context, forecast, getKey, places, plans, prepare, table, today} from "./plans.js";
 
 const MAX_COLUMNS = 6;
 const instanceTypes: Record<string, string> = {aws: "m6i.4xlarge", gcp: "n2-standard-16", azure: "Standard_D16s_v5"};
+
+/** The steps that name the layout, the place or the hardware of the selected option. */
+const redesigns = ["ownLayout", "lock", "unlock", "pool"];
 
 const complete = (input: ScenarioInput): Scenario => completeScenario(input, catalog);
 
@@ -77,13 +96,22 @@ export function walk(seed: number, steps = 16): string[] {
   /** Returns whether the store accepts some changes. In the same place, they give what they would without options. */
   function edit(changes: ScenarioChanges): boolean {
     const before = store.value;
+    const isOwnOption = isHeld(getSelected(sheet()));
     const alone = new ScenarioStore(catalog, before);
     if (alone.trySet(changes) || store.trySet(changes)) return false;
 
     const stays = resolvePriceBookId(before) === resolvePriceBookId(alone.value) && !("provider" in changes);
     const isResized = before.classes && ("clusters" in changes || "machines" in changes); // That store has no mix.
-    if (stays && !isResized)
-      check("an edit gives the plan that was asked for", getKey(store.value), getKey(alone.value));
+    // The user's own option also keeps its hubs, which the check of every step covers.
+    const read = (input: ScenarioInput) =>
+      isOwnOption
+        ? JSON.stringify(
+            Object.keys(changes).map((key) =>
+              key === "regions" ? listRegionNames(input).sort() : complete(input)[key as keyof Scenario]
+            )
+          )
+        : getKey(input);
+    if (stays && !isResized) check("an edit gives the plan that was asked for", read(store.value), read(alone.value));
     return true;
   }
 
@@ -152,6 +180,16 @@ export function walk(seed: number, steps = 16): string[] {
       );
     },
     survive: () => edit({survive: pick(["none", "zone", "region"] as const)}),
+    require: () => store.sheet && requireSurvival(store, pick(["none", "management-cluster", "region"] as const)),
+    roundTrip: () => edit({maxRttMs: pick([20, 100, "none"] as const)}),
+    residency: () => edit({residency: random() < 0.3 ? undefined : [pick(listRegionNames(store.value))]}),
+    ownLayout: () => store.value.lockHardware || edit({layout: pick(["multi", "regional"] as const)}),
+    offer() {
+      const changes = pick<ScenarioInput>([{layout: "regional", survive: "region"}, {centraliseMetrics: true}]);
+      if (store.sheet && !store.value.lockHardware && store.preview(changes))
+        keepsOthers("an offer changes no column", () => useOffer(store, changes, ""), getKey, -1);
+    },
+    managedMetrics: () => resolvePriceBookId(store.value) === "aws" && edit({managedMetrics: true}),
     price() {
       const [id, usd] = [pick([LICENSE, "onprem/usd-per-kwh"]), 1 + Math.floor(random() * 300)];
       if ((id === LICENSE && store.value.bareMetal) || !edit({prices: {...store.value.prices, [id]: usd}})) return;
@@ -284,9 +322,13 @@ export function walk(seed: number, steps = 16): string[] {
       const {options, baseline} = sheet();
       store.replace(store.baseline);
       check("Reset gives the baseline", getKey(applyOption(sheet()).input), getKey(store.baseline));
-      const describe = (all: Sheet["options"]) =>
-        JSON.stringify(all.flatMap(({id, changes}) => (id === baseline ? [] : Object.keys(changes))));
-      check("Reset overwrites no other option", describe(sheet().options), describe(options));
+      const lost = options.flatMap(({id, changes}) =>
+        id === baseline
+          ? []
+          : Object.keys(changes).filter((cell) => !(cell in (findOption(sheet(), id)?.changes ?? {})))
+      );
+      // An option gets a missed requirement back if it can meet the baseline's.
+      check("Reset overwrites no other option", lost.filter((cell) => cell !== "residency").join(), "");
     },
     undo() {
       const before = describeDocument();
@@ -322,17 +364,25 @@ export function walk(seed: number, steps = 16): string[] {
     "place",
     "drag",
     "price",
-    "rate"
+    "rate",
+    "name",
+    "require",
+    "residency"
   ];
   for (let step = 0; step < steps; step++) {
     const name = step < 2 ? pick(["layout", "place", "ownHubs"]) : pick(names);
     log.push(name);
+    const before = sheet();
     try {
       actions[name]?.();
     } catch (error) {
       if ((error as Error).constructor.name !== "FormError") check("nothing throws", (error as Error).stack);
     }
     store.settle();
+
+    // A rename has its own check, which knows both names.
+    const named = name === "reset" ? before.baseline : redesigns.includes(name) ? before.selected : undefined;
+    if (name !== "rename") check("an option keeps its architecture", listRedesigns(before, sheet(), named).join(), "");
 
     const {input, problem} = applyOption(sheet());
     check("the selected column applies", problem, "");

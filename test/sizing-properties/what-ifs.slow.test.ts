@@ -2,9 +2,9 @@
 
 import {pairs, range, sum} from "d3-array";
 import {describe, expect, test} from "vitest";
-import {searchDesigns} from "../../src/lib/analyses/designs/search.js";
 import {forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
+import {searchDesigns} from "../support/designs.js";
 import {sampleCases} from "../support/tries.js";
 import {getCatalog} from "./fleets.js";
 

@@ -6,7 +6,7 @@ import {toRegionRows} from "../../lib/analyses/regions/rows.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {FormError, type ScenarioChanges, toFormOptions} from "../../lib/inputs/scenario/forms/form.js";
 import {createButton, el, setText} from "../dom.js";
-import {applyOffer, isCurrentScenario} from "../page-scenario.js";
+import {findScenarioStore, isCurrentScenario} from "../page-scenario.js";
 import {createChoice, showManagers} from "../regions/controls.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import {createErrorMessageElement} from "../text-box.js";
@@ -33,7 +33,7 @@ export function createMapActions(select: (selection: Selection) => void): MapAct
   function edit(getChanges: () => ScenarioChanges, text: string): boolean {
     if (!isCurrentScenario(live.input)) return false;
     try {
-      applyOffer(getChanges(), text);
+      findScenarioStore()?.tryOut(getChanges(), text);
       return true;
     } catch (error) {
       if (!(error instanceof FormError)) throw error;

@@ -1,7 +1,7 @@
 // Rebuilds the decision memo whenever the scenario settles.
 
 import {buildDecisionMemo, type DecisionMemo} from "../../lib/analyses/compare/memo.js";
-import {findUnsurvived} from "../../lib/analyses/compare/sheet/sheet.js";
+import {describeUnmet, findUnsurvived} from "../../lib/analyses/compare/sheet/sheet.js";
 import type {OptionList} from "../../lib/analyses/designs/options/rows.js";
 import {buildOverviewPageGrowthForecast, type OverviewPageGrowthForecast} from "../../lib/analyses/queries/overview.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
@@ -70,7 +70,8 @@ function afterNextPaint(): Promise<void> {
 
 async function buildState(store: ScenarioStore, pendingLayouts?: Promise<OptionList>): Promise<DecisionMemoState> {
   const unsurvived = store.sheet && findUnsurvived(store.sheet);
+  const unmet = store.sheet && describeUnmet(store.sheet);
   const [live, layouts] = await Promise.all([loadPricesAndComputePlan(store.catalog, store.value), pendingLayouts]);
-  const memo = buildDecisionMemo(live.bomPlan, live.catalog, getTodayIsoDate(), layouts, unsurvived);
+  const memo = buildDecisionMemo(live.bomPlan, live.catalog, getTodayIsoDate(), layouts, unsurvived, unmet);
   return {memo, forecast: {...live, value: buildOverviewPageGrowthForecast(memo.forecast)}, isPreview: !layouts};
 }

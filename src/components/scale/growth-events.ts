@@ -50,7 +50,7 @@ export function locateNextCluster(
   const next = added ?? later;
   if (!next) return undefined;
 
-  const size = `at ${formatCount(next.clusters, "clusters")},`;
+  const size = `as it grows to ${formatCount(next.clusters, "clusters")},`;
   if (added) return {...added, when: [size, `in ${formatForecastDate(added.date)}`]};
   if (!later?.year) return {...next, when: [size, NOT_SOON]};
 
@@ -103,5 +103,5 @@ export function renderSizingChangeList(
 
 function describeNextCluster({clusters, machines, year}: NextCluster): string {
   const size = `${formatCount(clusters, "clusters")} and ${formatCount(machines, "machines")}`;
-  return `The fleet needs its next management cluster at ${size}. At the same growth, that is ${year ? `in ${year}` : NOT_SOON}.`;
+  return `The fleet needs its next management cluster once it has grown to ${size}. At the same growth, that is ${year ? `in ${year}` : NOT_SOON}.`;
 }

@@ -12,7 +12,12 @@ import {
 import {renderChart} from "../chart.js";
 import {el} from "../dom.js";
 import type {CalculatedScaleMap} from "./calculate-map.js";
-import {computeScaleMapGeometry, convertPixelToFleetSize, type ScaleMapGeometry} from "./map-frame.js";
+import {
+  computeScaleMapGeometry,
+  convertFleetSizeToPixel,
+  convertPixelToFleetSize,
+  type ScaleMapGeometry
+} from "./map-frame.js";
 import {
   drawGrowthPathOverlay,
   drawMapCursor,
@@ -39,6 +44,8 @@ export interface InteractiveScaleMap {
   /** Redraws the fleet marker and its growth line without redrawing the areas. */
   readonly showOverlay: (overlay: GrowthPathOverlayData) => void;
 }
+
+const MARKER_REACH_PX = 10;
 
 const arrowKeys: Readonly<Record<string, ScaleMapCellPosition>> = {
   ArrowLeft: {column: -1, row: 0},
@@ -106,6 +113,15 @@ export function createInteractiveScaleMap({onPoint, onSelect}: InteractiveScaleM
     return fleet.machines >= fleet.clusters ? findMapCell(frame.axes, fleet) : undefined;
   }
 
+  /** Returns the fleet that needs the next management cluster, if the pointer is on its marker. */
+  function findMarkerUnderPointer({clientX, clientY}: MouseEvent): ScaleMapFleetSize | undefined {
+    const matrix = layers.getScreenCTM();
+    if (!frame || !matrix || !overlay?.next) return undefined;
+    const pointer = new DOMPoint(clientX, clientY).matrixTransform(matrix.inverse());
+    const {x, y} = convertFleetSizeToPixel(frame, overlay.next);
+    return Math.hypot(pointer.x - x, pointer.y - y) <= MARKER_REACH_PX ? overlay.next : undefined;
+  }
+
   /** Moves the cursor by one map cell. If there is no cursor yet, it starts from the current fleet's map cell. */
   function step({column, row}: ScaleMapCellPosition): void {
     const [fleet] = overlay?.path ?? [];
@@ -118,7 +134,11 @@ export function createInteractiveScaleMap({onPoint, onSelect}: InteractiveScaleM
   element.addEventListener("pointermove", (event) => moveCursor(findCellUnderPointer(event)));
   element.addEventListener("pointerleave", () => moveCursor(undefined));
   element.addEventListener("blur", () => moveCursor(undefined));
-  element.addEventListener("click", (event) => select(findCellUnderPointer(event)));
+  element.addEventListener("click", (event) => {
+    const marked = findMarkerUnderPointer(event);
+    if (marked) onSelect({clusters: marked.clusters, machines: marked.machines});
+    select(marked ? undefined : findCellUnderPointer(event));
+  });
   element.addEventListener("keydown", (event) => {
     if (event.target !== element || event.altKey || event.ctrlKey || event.metaKey) return;
     const direction = arrowKeys[event.key];

@@ -1,18 +1,21 @@
 // Opens the Plan your fleet dialog, which replaces an example with the user's own plan, or edits that plan. It loads on demand.
 
 import {findFleetControllerLayout} from "../../lib/analyses/bom/switches.js";
+import {fleetKeys, isSameCell, toCells} from "../../lib/analyses/compare/sheet/cells.js";
 import {applyChanges} from "../../lib/analyses/designs/candidates/settings.js";
 import {formatCount} from "../../lib/common/text/format.js";
 import {getErrorMessage} from "../../lib/common/text/parse.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {resetHardware} from "../../lib/inputs/scenario/chosen-hardware.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import type {ScenarioChanges} from "../../lib/inputs/scenario/forms/form.js";
 import {createNewPlanInput} from "../../lib/inputs/scenario/forms/new-plan.js";
 import {applyScenarioPreset, exampleFleets, scaleTierPresets} from "../../lib/inputs/scenario/scale-tiers.js";
 import {completeScenario, resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
 import {createDialog, showDialog} from "../dialog.js";
 import {createButton, el} from "../dom.js";
 import {getWhatYouHaveUrl} from "../orders/link.js";
+import {listChangedKeys} from "../state/kept-values.js";
 import {loadPricesAndComputePlan, openOtherPlan, type PlanRenderContext} from "../state/live-plan.js";
 import {ScenarioStore} from "../state/store.js";
 import {createFleetQuestions} from "./fleet-questions.js";
@@ -36,6 +39,7 @@ export function openFleetDialog(page: ScenarioStore, list?: File): void {
   const answers = new ScenarioStore(catalog, {});
   const isExample = findExample(page) !== undefined;
   answers.replace(isExample ? createNewPlanInput(page.value, page.baseline) : page.value);
+  const opened = answers.value;
   let isRunning = false;
 
   const result = el("p", {class: "result", role: "status"});
@@ -80,10 +84,16 @@ export function openFleetDialog(page: ScenarioStore, list?: File): void {
     }
 
     // The page reports a plan that cannot be calculated.
-    const {input} = await planAnswers(answers.value, catalog).catch(() => ({input: answers.value}));
+    const settle = (given: ScenarioInput) =>
+      planAnswers(given, catalog).then(
+        ({input}) => input,
+        () => given
+      );
+    const [input, before] = await Promise.all([settle(answers.value), isExample ? {} : settle(opened)]);
     if (!dialog.open) return;
     dialog.close();
-    page.replace(input, isExample ? "Replaced the example with your fleet." : "Updated your plan.", {baseline: input});
+    if (isExample) page.replace(input, "Replaced the example with your fleet.", {baseline: input});
+    else updatePlan(page, before, input);
     if (isRunning) location.assign(getWhatYouHaveUrl());
     else focusHeading();
   }
@@ -100,6 +110,18 @@ export function openFleetDialog(page: ScenarioStore, list?: File): void {
   form.querySelector("input")?.select();
   importList = importFile;
   if (list) importFile(list);
+}
+
+/** Applies the answers that changed to the plan and to its baseline, so that a what-if stays one. */
+function updatePlan(page: ScenarioStore, before: ScenarioInput, after: ScenarioInput): void {
+  const changes: ScenarioChanges = Object.fromEntries(listChangedKeys(before, after).map((key) => [key, after[key]]));
+  if (!Object.keys(changes).length) return;
+
+  // The counts, the rows and the regions are valid only together, and the dialog showed them all.
+  const isNewFleet = !isSameCell("fleet", toCells(before), toCells(after));
+  const fleet = isNewFleet && Object.fromEntries(fleetKeys.map((key) => [key, after[key]]));
+  const problem = page.answer({...changes, ...fleet}, undefined, "Updated your plan.");
+  if (problem) page.notify(problem);
 }
 
 /** Renders a button for each preset. The user's own plan stays as the baseline, and keeps its prices and provider. */

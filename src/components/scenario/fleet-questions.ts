@@ -9,6 +9,7 @@ import {getDisplayCurrency} from "../../lib/common/text/currency.js";
 import {omitDayIfFirstOfMonth} from "../../lib/common/text/dates.js";
 import {formatNumber, lowerFirst} from "../../lib/common/text/format.js";
 import {getProviderMetadata} from "../../lib/inputs/catalog/vocabulary.js";
+import {listRunningPools} from "../../lib/inputs/scenario/approval.js";
 import {type Scenario, scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import {formatNumberCell, type ScenarioFormContext, toFormOptions} from "../../lib/inputs/scenario/forms/form.js";
 import {getGrowthModel, growsOnlyByProfile} from "../../lib/inputs/scenario/forms/growth-model.js";
@@ -32,6 +33,7 @@ import {addFileImportButton} from "../lists.js";
 import {multiSettingDropdownsByField} from "../settings/combined-selects.js";
 import {createMultiValueSettingEditor} from "../settings/form-editor.js";
 import {createErrorMessageElement, createValidatedTextBox} from "../text-box.js";
+import {LICENSE_REPLACED, replacesLicense} from "./follow-prices.js";
 
 type Dropdown = Omit<ScenarioDropdownDefinition, "help">;
 
@@ -191,7 +193,8 @@ function createGrowthQuestion(apply: ScenarioChangeHandler): ScenarioFieldContro
     context = next;
     const {to, targetDate, growthPercent} = context.scenario;
     const isByProfile = growsOnlyByProfile(context.scenario);
-    choice ??= growthPercent === 0 ? "none" : getGrowthModel(context.scenario);
+    const isEmpty = to === "none" && (choice === "target" || (choice === "compound" && growthPercent === 0));
+    if (!isEmpty) choice = to === "none" && growthPercent === 0 ? "none" : getGrowthModel(context.scenario);
     for (const button of choices.querySelectorAll("button")) button.ariaPressed = String(button.value === choice);
     target.hidden = choice !== "target";
     rate.hidden = choice !== "compound" || isByProfile;
@@ -307,12 +310,15 @@ function createHardwareQuestion(
     cloud: "New cloud instances",
     running: "A running cluster"
   };
-  let isRunning = false;
+  /** It is `undefined` until the user answers. */
+  let isRunning: boolean | undefined;
+  let hasNodes = false;
 
   const choices = createSegmentedControl("Hardware options", labels, undefined, (id) => {
     isRunning = id === "running";
     onRunningChange(isRunning);
-    if (id === "metal") apply({hosts: "new", bareMetal: true});
+    if (isRunning && hasNodes) apply({});
+    else if (id === "metal") apply({hosts: "new", bareMetal: true});
     else apply({hosts: id === "existing" || id === "new" ? id : undefined, bareMetal: undefined});
   });
 
@@ -322,7 +328,8 @@ function createHardwareQuestion(
     const {scenario} = context;
     const offered = scenario.priceBook === "onprem" ? ["existing", "new", "metal"] : ["cloud"];
     const hosts = scenario.bareMetal && scenario.hosts === "new" ? "metal" : scenario.hosts;
-    const selected = isRunning ? "running" : offered.includes(hosts) ? hosts : "cloud";
+    hasNodes = listRunningPools(scenario.ownNodes).length > 0;
+    const selected = (isRunning ?? hasNodes) ? "running" : offered.includes(hosts) ? hosts : "cloud";
     for (const button of choices.querySelectorAll("button")) {
       button.hidden = ![...offered, "running"].includes(button.value);
       button.ariaPressed = String(button.value === selected);
@@ -337,7 +344,8 @@ function createHardwareQuestion(
 function createPriceQuestions(apply: ScenarioChangeHandler): {link: HTMLElement; questions: ScenarioFieldControl} {
   const chargeback = createPriceQuestion("chargeback", "Monthly chargeback", apply);
   const license = createPriceQuestion("license", "Hypervisor", apply);
-  const element = el("div", {hidden: ""}, chargeback, license);
+  const replaced = el("p", "footnote", LICENSE_REPLACED);
+  const element = el("div", {hidden: ""}, chargeback, license, replaced);
   const link = createButton("", open, "text-link");
 
   function open(): void {
@@ -349,6 +357,7 @@ function createPriceQuestions(apply: ScenarioChangeHandler): {link: HTMLElement;
   function show(context: ScenarioFormContext): void {
     chargeback.show(context);
     license.show(context);
+    replaced.hidden = !replacesLicense(context.scenario);
     link.textContent = chargeback.hidden ? "Enter your license price" : "Enter chargeback or license";
     link.hidden = !element.hidden || (chargeback.hidden && license.hidden);
   }

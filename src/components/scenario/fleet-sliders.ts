@@ -4,6 +4,7 @@ import {formatToAboutThreeDigits} from "../../lib/common/text/format.js";
 import {type Scenario, scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import {resizeProfiles} from "../../lib/inputs/scenario/fleet/resize-profiles.js";
 import {countMachines} from "../../lib/inputs/scenario/machine-ratio.js";
+import {followTarget} from "../../lib/inputs/scenario/overtaken-target.js";
 import {sumClustersAndMachinesInProfiles} from "../../lib/inputs/scenario/parse.js";
 import {completeScenario, getDefaultMachineCount} from "../../lib/inputs/scenario/scenario.js";
 import {createButton, setText} from "../dom.js";
@@ -36,12 +37,16 @@ export function createFleetSliders(store: ScenarioStore): FleetSliders {
 
   function toChanges(key: CountKey, value: number | undefined): ScenarioChanges {
     if (key === "machines") return {machines: value};
-    if (anchor.classes.length) return {clusters: value, ...(!isLinked && {machines: anchor.machines})};
 
     const count = value ?? scenarioFields.clusters.default;
+    const current = completeScenario(store.value, catalog);
+    const to = followTarget(current, count, [completeScenario(store.baseline, catalog), anchor]);
+    const fleet = {clusters: value, ...(to !== current.to && {to})};
+    if (anchor.classes.length) return {...fleet, ...(!isLinked && {machines: anchor.machines})};
+
     const scaled = isLinked ? countMachines(count, store.machinesPerCluster) : anchor.machines;
     const total = Math.max(count, scaled);
-    return {clusters: value, machines: total === getDefaultMachineCount(count, catalog) ? undefined : total};
+    return {...fleet, machines: total === getDefaultMachineCount(count, catalog) ? undefined : total};
   }
 
   function createSlider(key: CountKey, label: string, caption?: HTMLElement) {

@@ -1,8 +1,8 @@
 // Keeps the options working while the plan is edited, and tells the user which of them an edit applies to.
 
-import {listChangedCells} from "../../lib/analyses/compare/sheet/cells.js";
+import {listChangedCells, toCells} from "../../lib/analyses/compare/sheet/cells.js";
 import {confineEdits, listSharedEdits} from "../../lib/analyses/compare/sheet/edit.js";
-import {applyOption, getSelected, type Sheet} from "../../lib/analyses/compare/sheet/sheet.js";
+import {applyOption, findOption, getSelected, type Sheet} from "../../lib/analyses/compare/sheet/sheet.js";
 import type {PriceBook, PriceBookId} from "../../lib/inputs/catalog/price-books.js";
 import {resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
 import type {ScenarioStore} from "../state/store.js";
@@ -26,6 +26,12 @@ export function followOptions(store: ScenarioStore, fetchPriceBook: (id: PriceBo
   store.on("filed", (previous, message) => {
     const {sheet} = store;
     if (!sheet || sheet.options.length < 2) return;
+    if (sheet.selected !== previous.selected) {
+      run = undefined;
+      const name = getSelected(previous).name || "The option that you were using";
+      store.notify(`${message} ${name} keeps its design, so you are now using another option.`.trim(), true);
+      return;
+    }
 
     // A text box applies its value again when it is left.
     const own = listChangedCells(getSelected(previous).changes, getSelected(sheet).changes);
@@ -40,7 +46,12 @@ export function followOptions(store: ScenarioStore, fetchPriceBook: (id: PriceBo
       if (store.sheet === sheet)
         store.setSheet(confineEdits(before, sheet, store.sheetContext), "The change applies to this option only.");
     };
-    if (run) store.notify(say("every option"), true, {label: "Only this option", accept});
-    else if (own.length) store.notify(say("this option only"), true);
+    const getCells = (state: Sheet, id: number) => toCells(applyOption(state, findOption(state, id)).input);
+    const reached = sheet.options.filter(({id}) => listChangedCells(getCells(before, id), getCells(sheet, id)).length);
+    if (run && reached.length > 1) {
+      const scope =
+        reached.length < sheet.options.length ? `${reached.length} of ${sheet.options.length} options` : "every option";
+      store.notify(say(scope), true, {label: "Only this option", accept});
+    } else if (reached.length === 1 && (run || own.length)) store.notify(say("this option only"), true);
   });
 }

@@ -60,7 +60,13 @@ export function renderHeading(column: PageColumn, sheet: PageSheet): ElementChil
       edit
     ),
     labels.length > 0 &&
-      el("small", (ownFacts.length && !isDeliberate) || column.problem ? "warning" : "", labels.join(". "), " ", follow)
+      el(
+        "small",
+        (ownFacts.length && !isDeliberate) || column.problem || column.figures?.missingBook ? "warning" : "",
+        labels.join(". "),
+        " ",
+        follow
+      )
   ];
 }
 

@@ -3,8 +3,10 @@
 import {describePlace, identifyFamily, listOtherChoices, nameOptions} from "../../lib/analyses/compare/sheet/names.js";
 import {
   applyOption,
+  describeUnmet,
   findOption,
   findUnsurvived,
+  hasCopiedApproval,
   listOwnFacts,
   type SheetOption
 } from "../../lib/analyses/compare/sheet/sheet.js";
@@ -101,7 +103,7 @@ export async function loadSheet(
   const columns = loaded.map(({option, ...column}, index): PageColumn => {
     const {request, input, figures} = column;
     const scenario = completeScenario(input, catalog);
-    const description = figures && (request.place ? describeTerms(figures, scenario) : describeLayout(figures));
+    const description = figures && (request.place ? describeTerms(figures, scenario) : describeLayout(figures, option));
     const unsurvived = findUnsurvived(sheet, option);
     const isFirst = loaded.findIndex((other) => other.option.id === option.id) === index;
     return {
@@ -120,6 +122,8 @@ export async function loadSheet(
       isRecommended: Boolean(request.isRecommended),
       ownFacts: listOwnFacts(sheet, option),
       unsurvived: unsurvived ? survivedFailureLabels[unsurvived] : "",
+      unmet: describeUnmet(sheet, option),
+      isVariant: !findOption(stored, option.id) || hasCopiedApproval(stored, option),
       storedId: store.sheet && findOption(stored, option.id)?.id
     };
   });
@@ -135,7 +139,13 @@ export async function loadSheet(
   };
 }
 
-function describeLayout({hubs, counts, managementClusters}: ColumnFigures): string {
+/** An option that the user named needs the failover that a layout's name states. */
+function describeLayout(figures: ColumnFigures, {name}: SheetOption): string {
+  const reserve = name && figures.level !== "none" && `sized for the loss of ${survivedFailureLabels[figures.level]}`;
+  return [describeHubs(figures), reserve].filter(Boolean).join(", ");
+}
+
+function describeHubs({hubs, counts, managementClusters}: ColumnFigures): string {
   if (Object.keys(counts).length < 2) return formatCount(managementClusters, "management clusters");
   if (hubs.length === Object.keys(counts).length) return "A hub in each region";
   return hubs.length > 2 ? `${hubs.length} hubs` : `${hubs.length > 1 ? "Hubs" : "One hub"} in ${formatList(hubs)}`;

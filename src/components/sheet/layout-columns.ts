@@ -2,6 +2,7 @@
 
 import {sort} from "d3-array";
 import {identifyFamily} from "../../lib/analyses/compare/sheet/names.js";
+import {identifyLayout} from "../../lib/analyses/compare/sheet/removed.js";
 import {
   applyOption,
   findOption,
@@ -68,9 +69,10 @@ export async function listLayoutColumns(store: ScenarioStore, channel: string): 
     count: row.offer.design.managementClusters
   });
   const isCovered = (row: Option) => row.isCurrent || row === best || columns.some((column) => hasLayout(column, row));
+  const isRemoved = ({name}: Option) => sheet.removed?.includes(identifyLayout(name));
   const suggestions = [
-    ...(best && !recommended ? [suggest(best, advised)] : []),
-    ...(other || own).defaults.flatMap((row) => (isCovered(row) ? [] : suggest(row, base)))
+    ...(best && !recommended && !isRemoved(best) ? [suggest(best, advised)] : []),
+    ...(other || own).defaults.flatMap((row) => (isCovered(row) || isRemoved(row) ? [] : suggest(row, base)))
   ];
 
   // The order depends on no price and on no selection, so that neither moves a column.

@@ -1,12 +1,14 @@
 // Chooses the columns of Servers or cloud: the plan on premises, in each large cloud, and wherever an option runs.
 
-import {applyOption} from "../../lib/analyses/compare/sheet/sheet.js";
+import {identifyPlace} from "../../lib/analyses/compare/sheet/removed.js";
+import {applyOption, findOption} from "../../lib/analyses/compare/sheet/sheet.js";
+import type {HostingChoice} from "../../lib/analyses/designs/candidates/providers.js";
 import {formatHostingTitle, listHostingChoices} from "../../lib/analyses/designs/candidates/providers.js";
 import {getDisplayCurrency} from "../../lib/common/text/currency.js";
 import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
 import {buildHostingTable, type HostingTable, listMainRows} from "../../lib/outputs/hosting.js";
 import {forecastCostPerProvider} from "../cost/forecasts.js";
-import {getSheet} from "../state/options.js";
+import {getSheet, resolveVariant} from "../state/options.js";
 import {loadAllPriceBooks} from "../state/prices.js";
 import type {ScenarioStore} from "../state/store.js";
 import {type ColumnRequest, listOptionColumns} from "./columns.js";
@@ -33,11 +35,19 @@ export async function listPlaceColumns(store: ScenarioStore, channel: string): P
   });
   const titles = new Set([...listMainRows(table), ...stored].map(({title}) => title));
 
+  function isRemoved({changes}: HostingChoice): boolean {
+    if (!sheet.removed?.length) return false;
+    const added = resolveVariant(store, {optionId: sheet.selected, changes});
+    return (
+      !findOption(sheet, added.option.id) && sheet.removed.includes(identifyPlace(added.sheet, added.option, catalog))
+    );
+  }
+
   // The order is that of the price books, so that no price moves a column.
   const choices = listHostingChoices(value, books, catalog);
   const suggested = choices.flatMap((choice) => {
     const title = formatHostingTitle(choice);
-    return titles.has(title) ? {id: sheet.selected, choice, title} : [];
+    return titles.has(title) && !isRemoved(choice) ? {id: sheet.selected, choice, title} : [];
   });
   const others = stored.filter(({title}, index) =>
     [...suggested, ...stored.slice(0, index)].every((other) => other.title !== title)

@@ -2,6 +2,18 @@
 
 import {MAX_OPTIONS} from "../../lib/analyses/compare/comparison.js";
 import {
+  filterCells,
+  isChoice,
+  isCommon,
+  joinCells,
+  listChangedCells,
+  nameFact,
+  REGION_ORDER,
+  toCells
+} from "../../lib/analyses/compare/sheet/cells.js";
+import {editSheet} from "../../lib/analyses/compare/sheet/edit.js";
+import {holdOptions} from "../../lib/analyses/compare/sheet/hold.js";
+import {
   type Addition,
   addVariant,
   keepWhatIf,
@@ -9,14 +21,16 @@ import {
   resetSheet,
   undoSharedEdits
 } from "../../lib/analyses/compare/sheet/options.js";
+import {recordRemoval} from "../../lib/analyses/compare/sheet/removed.js";
+import type {SheetOption} from "../../lib/analyses/compare/sheet/sheet.js";
 import {
   applyOption,
   createSheet,
   findOption,
-  getSelected,
+  findUnsurvived,
+  isHeld,
   type Sheet,
-  selectOption,
-  updateOption
+  selectOption
 } from "../../lib/analyses/compare/sheet/sheet.js";
 import {applyChanges} from "../../lib/analyses/designs/candidates/settings.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
@@ -57,13 +71,48 @@ export const withSuggestions = (store: ScenarioStore, suggestions: readonly Vari
     getSheet(store)
   );
 
-/** Sets the failure that every option must survive. The selected one follows it, whatever it was sized for. */
+/** Sets the failure that every option must survive. That only judges an option that the user added, named or approved. */
 export function requireSurvival(store: ScenarioStore, survive: NonNullable<ScenarioInput["survive"]>): void {
   const sheet = getSheet(store);
-  const {id, changes} = getSelected(sheet);
-  const value = survive === "none" ? null : survive;
-  const required = {...sheet, shared: {...sheet.shared, survive: value}};
-  store.setSheet("survive" in changes ? updateOption(required, id, {changes: {...changes, survive: value}}) : required);
+  const options = sheet.options.map((option) => {
+    const {survive: _reserve, ...others} = option.changes;
+    const kept = {...others, survive: toCells(applyOption(sheet, option).input).survive ?? null};
+    return {...option, changes: isHeld(option) ? kept : others};
+  });
+  store.setSheet({...sheet, options, shared: {...sheet.shared, survive: survive === "none" ? null : survive}});
+}
+
+/**
+ * Applies an offer as a what-if. While there are options, its choices become another one, and its facts and
+ * requirements apply to all.
+ */
+export function useOffer(store: ScenarioStore, changes: ScenarioInput, message: string): void {
+  const before = store.sheet;
+  const after = store.preview(changes);
+  const changed = after ? listChangedCells(toCells(store.value), toCells(after)) : [];
+  if (!before || !after || !changed.some((id) => isChoice(id) || id === REGION_ORDER)) {
+    store.tryOut(changes, message);
+    return;
+  }
+
+  const context = store.sheetContext;
+  const isShared = (id: string) => isCommon(id) || Boolean(nameFact(id));
+  const facts = joinCells({
+    ...filterCells(toCells(store.value), (id) => !isShared(id)),
+    ...filterCells(toCells(after), isShared)
+  });
+  const edited = holdOptions(before, editSheet(before, facts, context), context);
+  const {sheet, option} = addVariant(edited, edited.selected, after, context);
+  const selected = selectOption(sheet, option.id);
+
+  // The only offer that drops a required reserve is the one to relax that requirement.
+  const isRelaxed = findUnsurvived(selected) && !findUnsurvived(before);
+  const shared = {...selected.shared, ...(isRelaxed && {survive: toCells(after).survive ?? null})};
+  storeAddition(
+    store,
+    holdOptions(selected, {...selected, shared}, context),
+    `${message} The other options are unchanged.`
+  );
 }
 
 /** Stores a sheet with one more option, or says why it cannot. Returns whether it did. */
@@ -92,14 +141,18 @@ export function keepWhatIfAsOption(store: ScenarioStore, name: string): boolean 
 /** If the baseline was taken from the option, it keeps its fleet and prices, and takes the selected option's choices. */
 export function deleteOption(store: ScenarioStore, id: number, name: string): void {
   const before = getSheet(store);
-  const sheet = removeOption(before, id);
-  if (!sheet) {
+  const remaining = removeOption(before, id);
+  if (!remaining) {
     store.notify(`${name} cannot be removed, because no other option applies to this fleet.`);
     return;
   }
 
+  const option = findOption(before, id) as SheetOption;
+  const sheet = recordRemoval(remaining, option, store.sheetContext);
+  const isApproved = (other: SheetOption) => applyOption(before, other).input.approved;
+  const approval = isApproved(option) && !sheet.options.some(isApproved) ? ", with its approval" : "";
   const reset = id === before.baseline && resetSheet(before, store.baseline, store.sheetContext);
   const moved = reset && applyOption(reset, findOption(reset, sheet.selected));
   const baseline = moved && (moved.problem ? applyOption(sheet).input : moved.input);
-  store.setSheet(sheet, `Removed ${name}.`, baseline || store.baseline);
+  store.setSheet(sheet, `Removed ${name}${approval}.`, baseline || store.baseline);
 }

@@ -3,7 +3,10 @@
 import type {PlanDocument} from "../../lib/analyses/compare/document.js";
 import {listChangedCells, toCells} from "../../lib/analyses/compare/sheet/cells.js";
 import {assignPlan, type EditKind, editSheet} from "../../lib/analyses/compare/sheet/edit.js";
+import {holdOptions} from "../../lib/analyses/compare/sheet/hold.js";
 import {identifyPlan} from "../../lib/analyses/compare/sheet/options.js";
+import type {Rename} from "../../lib/analyses/compare/sheet/regions.js";
+import {renameRegion} from "../../lib/analyses/compare/sheet/regions.js";
 import {applyOption, type Sheet, type SheetContext} from "../../lib/analyses/compare/sheet/sheet.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {listRenames} from "../../lib/inputs/scenario/rename-regions.js";
@@ -18,12 +21,30 @@ export const hasSameCells = (a: ScenarioInput, b: ScenarioInput): boolean =>
 export function fileEdit(before: Plans, edited: ScenarioInput, context: SheetContext, kind: EditKind = {}): Plans {
   if (!before.sheet) return {value: edited, sheet: undefined};
 
-  const isRename = listNewNames(before.value, edited, context.catalog).length > 0;
-  const renames = isRename ? listRenames(before.value, edited).map(([from, to]) => [from.name, to.name] as const) : [];
+  const renames = findRenames(before.value, edited, context);
   const sheet = editSheet(before.sheet, edited, context, {...kind, renames});
   const {input, problem} = applyOption(sheet);
   if (problem) return {value: edited, sheet: assignPlan(sheet, edited, context)};
   return {value: hasSameCells(input, edited) ? edited : input, sheet};
+}
+
+function findRenames(before: ScenarioInput, after: ScenarioInput, {catalog}: SheetContext): Rename[] {
+  const isRename = listNewNames(before, after, catalog).length > 0;
+  return isRename ? listRenames(before, after).map(([from, to]) => [from.name, to.name]) : [];
+}
+
+/**
+ * Keeps the architecture of the user's options through a filed edit. That can change the plan on screen.
+ *
+ * @param free the ID of an option that the edit is meant to redesign
+ */
+export function holdEdit(before: Plans, after: Plans, context: SheetContext, free?: number): Plans {
+  if (!before.sheet || !after.sheet) return after;
+
+  const renamed = findRenames(before.value, after.value, context).reduce(renameRegion, before.sheet);
+  const sheet = holdOptions(renamed, after.sheet, context, free);
+  const {input} = applyOption(sheet);
+  return {value: hasSameCells(input, after.value) ? after.value : input, sheet};
 }
 
 /** Returns a key that is equal for a sheet and the same sheet read from a link. */
@@ -34,5 +55,5 @@ export function identifySheet(sheet: Sheet | undefined, context: SheetContext): 
     Object.keys(option.changes).sort(),
     identifyPlan(applyOption(sheet, option).input, context)
   ]);
-  return JSON.stringify([options, sheet?.selected, sheet?.baseline]);
+  return JSON.stringify([options, sheet?.selected, sheet?.baseline, sheet?.removed]);
 }

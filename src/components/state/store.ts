@@ -3,7 +3,15 @@
 import {formatMemo, type MemoText, NO_MEMO, type PlanDocument} from "../../lib/analyses/compare/document.js";
 import type {EditKind} from "../../lib/analyses/compare/sheet/edit.js";
 import {resetSheet} from "../../lib/analyses/compare/sheet/options.js";
-import {applyOption, type Sheet, type SheetContext} from "../../lib/analyses/compare/sheet/sheet.js";
+import {
+  applyOption,
+  describeUnmet,
+  findUnsurvived,
+  getSelected,
+  isHeld,
+  type Sheet,
+  type SheetContext
+} from "../../lib/analyses/compare/sheet/sheet.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
 import type {PriceBook} from "../../lib/inputs/catalog/price-books.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
@@ -18,7 +26,7 @@ import {needsGazetteer, needsLookup} from "../../lib/inputs/scenario/region-plac
 import {keepPlaces} from "../../lib/inputs/scenario/rename-regions.js";
 import {exampleFleets, type ScaleTierPreset, scaleTierPresets} from "../../lib/inputs/scenario/scale-tiers.js";
 import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
-import {endsSharing} from "../../lib/inputs/scenario/shared-failover.js";
+import {endsSharing, sharesLostRegion} from "../../lib/inputs/scenario/shared-failover.js";
 import {keepPlacement} from "../../lib/model/plan/saved-counts.js";
 import {type CheckedEdit, checkEdit, mergeChanges} from "./edit-rules.js";
 import type {ControlChoice, KeptValues} from "./kept-values.js";
@@ -26,7 +34,7 @@ import {findKeptValues, keepValues} from "./kept-values.js";
 import type {Locator} from "./locator.js";
 import {type EnteredFleet, ProfileMix} from "./profile-mix.js";
 import {findSetupChanges, keepsPlaces, listNewNames} from "./setup.js";
-import {fileEdit, hasSameCells, identifySheet} from "./sheet-edits.js";
+import {fileEdit, hasSameCells, holdEdit, identifySheet} from "./sheet-edits.js";
 import {getTodayIsoDate} from "./today.js";
 
 export type {ScenarioChanges};
@@ -95,6 +103,8 @@ export class ScenarioStore {
   #books: readonly PriceBook[] = [];
   /** The document before a rename that only the gazetteer can tell from a move. */
   #beforeRename: PlanDocument | undefined;
+  /** The document before a drag. Planning every option is too slow for a frame, so they are held once it settles. */
+  #beforeDrag: PlanDocument | undefined;
   /** Runs only during a drag. */
   #timer: NodeJS.Timeout | undefined;
   /** Whether a drag is under way, and whether it has made its undo step yet. */
@@ -222,13 +232,14 @@ export class ScenarioStore {
   }
 
   /** Like `trySet()`, for a fact about the user's organization. It is true of the baseline too. */
-  answer(changes: ScenarioChanges, toBaseline = changes): string {
+  answer(changes: ScenarioChanges, toBaseline = changes, message = ""): string {
     const {input: value, problem} = this.#check(this.#merge(changes));
     if (problem) return problem;
 
-    const {input: other} = this.#check(this.#merge(toBaseline, this.baseline));
-    const filed = this.#file(value);
-    this.#edit({...filed, baseline: this.#differ(other, filed.value) ? other : filed.value}, "", true);
+    const other = this.#check(this.#merge(toBaseline, this.baseline));
+    const filed = holdEdit(this.#state, this.#file(value), this.sheetContext);
+    const isSame = other.problem || !this.#differ(other.input, filed.value);
+    this.#edit({...filed, baseline: isSame ? filed.value : other.input}, message, true);
     return "";
   }
 
@@ -243,7 +254,10 @@ export class ScenarioStore {
 
   /** Applies one step of a slider drag, like `trySet()`. Slow calculations wait until the drag settles. */
   drag(changes: ScenarioChanges): string {
+    const isFirst = !this.#beforeDrag;
+    this.#beforeDrag ??= this.#state;
     const problem = this.trySet(changes);
+    if (problem && isFirst) this.#beforeDrag = undefined;
     if (problem) return problem;
 
     this.#scheduleSettle();
@@ -319,12 +333,18 @@ export class ScenarioStore {
     // Another fleet's counts may match the entered ones by chance.
     const entered = value.classes?.length ? this.#state.entered : {};
     const followed = sheet ?? (this.sheet && resetSheet(this.sheet, value, this.sheetContext));
-    this.#edit({value, baseline: other, sheet: followed, memo, kept: {}, entered}, message);
+    const plans = {value, sheet: followed};
+    const held = sheet ? plans : holdEdit(this.#state, plans, this.sheetContext, followed?.selected);
+    this.#edit({...held, baseline: other, memo, kept: {}, entered}, message);
   }
 
   /** Completes a pending scenario change: records an undo step and fires the "settle" event now. */
   settle(): void {
     if (this.isSettled) return;
+    const before = this.#beforeDrag;
+    this.#beforeDrag = undefined;
+    if (before) this.#show({...this.#state, ...holdEdit(before, this.#state, this.sheetContext)});
+
     this.#isSettled = true;
     this.#clearTimer();
     this.#emit("settle");
@@ -344,7 +364,7 @@ export class ScenarioStore {
     this.#edit({baseline, sheet: sheet && {...sheet, baseline: sheet.selected}}, "");
   }
 
-  /** Replaces the sheet, and shows its selected option. A single option without a name needs no sheet. */
+  /** Replaces the sheet, and shows its selected option. A plain plan needs no sheet. */
   setSheet(next: Sheet, message = "", baseline = this.baseline): void {
     const {input, problem} = applyOption(next);
     const known = [this.value, baseline].find((plan) => hasSameCells(plan, input));
@@ -352,7 +372,8 @@ export class ScenarioStore {
     if (problem) this.notify(problem);
     if (!value) return;
 
-    const sheet = next.options.length > 1 || next.options[0]?.name ? next : undefined;
+    const isPlain = next.options.length < 2 && !next.options[0]?.name && !next.removed?.length;
+    const sheet = isPlain && !findUnsurvived(next) && !describeUnmet(next).length ? undefined : next;
     this.settle();
     this.#edit({sheet, baseline, ...(value !== this.value && {value, kept: {}})}, message);
   }
@@ -423,7 +444,7 @@ export class ScenarioStore {
     const placed = kept ? this.#check(this.#locator?.move(kept, names) ?? kept).input : edited;
     // A new name that is somewhere else changes the round trips, which a shared failover was chosen for.
     const isMoved = kept && !keepsPlaces(before.value, placed, this.catalog) && endsSharing(before.value, placed);
-    const value = isMoved ? this.#check({...placed, placement: undefined}).input : placed;
+    const value = isMoved && !this.#isHeld ? this.#check({...placed, placement: undefined}).input : placed;
 
     const setup = findSetupChanges(before.value, value, before.baseline, this.catalog);
     const checked = setup && this.#check({...before.baseline, ...setup});
@@ -432,7 +453,14 @@ export class ScenarioStore {
   }
 
   #merge(changes: ScenarioChanges, current = this.value): ScenarioChanges {
-    return mergeChanges(changes, current, this.#mix, (next) => this.#check(next).input, this.catalog);
+    const merged = mergeChanges(changes, current, this.#mix, (next) => this.#check(next).input, this.catalog);
+    const shared = {...merged, placement: current.placement} as ScenarioInput;
+    return this.#isHeld && !("placement" in changes) && sharesLostRegion(shared) ? shared : merged;
+  }
+
+  /** Returns whether the plan on screen is an option that keeps its architecture, such as a shared failover. */
+  get #isHeld(): boolean {
+    return this.sheet !== undefined && isHeld(getSelected(this.sheet));
   }
 
   #check(next: ScenarioChanges): CheckedEdit {
@@ -459,7 +487,8 @@ export class ScenarioStore {
 
   #editPlan(parts: Partial<UndoStep> & Pick<PlanDocument, "value">, message: string): void {
     const before = this.sheet;
-    this.#edit({...parts, ...this.#file(parts.value)}, message);
+    const filed = this.#file(parts.value);
+    this.#edit({...parts, ...(this.#beforeDrag ? filed : holdEdit(this.#state, filed, this.sheetContext))}, message);
     if (before) this.#emit("filed", before, message);
   }
 

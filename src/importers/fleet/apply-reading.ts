@@ -63,7 +63,7 @@ export function applyReading(
 
   // Settle each row by the meanings of its values.
   const written = writeCells(table, columns, reading);
-  const meaningful = columns.filter(({values = {}}) => Object.keys(values).length > 0);
+  const meaningful = columns.filter(({values = {}, roles}) => roles ?? Object.keys(values).length > 0);
   const resolved = source.rows.flatMap((row, index) => {
     const outcome = resolveRow(written[index] ?? [], meaningful, lookUp(reading.rows, keys[index] ?? ""));
     if ("cells" in outcome) return {place: row.place, cells: outcome.cells, index, outcome};
@@ -190,7 +190,7 @@ function resolveRow(
   let roles: FleetRow["roles"];
   let open: {state: "open"; item: OpenItem} | undefined;
   let isConfirmed = meaning !== "open";
-  for (const {heading, index, field, kind, values} of columns) {
+  for (const {heading, index, field, kind, values, roles: paired} of columns) {
     const text = written[index] ?? "";
     const own = lookUp(values, text);
     const isCount = field !== IGNORE_COLUMN && !inventoryFieldsByFileKind.classes[field]?.type;
@@ -204,7 +204,10 @@ function resolveRow(
     if (own !== undefined || !isCount) continue;
 
     // The words in a cell have meanings too.
-    const parts = splitCell(text)?.map((part) => ({...part, meaning: lookUp(values, part.label)})) ?? [];
+    const pair = paired && /^(\d+) ?[/+] ?(\d+)$/.exec(text);
+    const parts = pair
+      ? paired.map((each, side) => ({label: "", count: Number(pair[side + 1]), meaning: each}))
+      : (splitCell(text)?.map((part) => ({...part, meaning: lookUp(values, part.label)})) ?? []);
     if (!parts.length || parts.some((part) => part.meaning === undefined)) continue;
     const unknown = parts.find((part) => part.meaning === "open");
     if (unknown) open ??= openValue("word", heading, unknown.label);

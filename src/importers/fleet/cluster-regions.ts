@@ -3,7 +3,11 @@
 import {flatGroup, greatest, groups, least, sort} from "d3-array";
 import type {MessageParams} from "../../lib/common/text/message-template.js";
 import type {MessageKey} from "../../lib/inputs/catalog/messages.js";
-import {getProviderMetadata, type InfrastructureProviderId} from "../../lib/inputs/catalog/vocabulary.js";
+import {
+  genericProviderId,
+  getProviderMetadata,
+  type InfrastructureProviderId
+} from "../../lib/inputs/catalog/vocabulary.js";
 import type {ClusterProfile, Region} from "../../lib/inputs/scenario/field-kinds.js";
 import {type ScenarioInput, scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import {countClusters} from "../../lib/inputs/scenario/fleet/profiles.js";
@@ -19,6 +23,8 @@ import {nameHardwareRegion} from "../../lib/inputs/scenario/unnamed-region.js";
 import type {InventoryImportOptions, ParsedInventoryTable} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables, listQuotedRowNames} from "../table/messages.js";
 import type {ImportedClusterProfile} from "./cluster-rows.js";
+import {PLACEHOLDER} from "./columns.js";
+import {namesControlPlaneKind} from "./control-plane-types.js";
 import {selectsProvider} from "./place-columns.js";
 import {recognizeProvider} from "./provider-names.js";
 import {toRegionName} from "./region-spellings.js";
@@ -51,7 +57,7 @@ export function locateRows(
   const placements = clusters.map(readPlacement).filter(({region}) => region);
   const isExported = table.has("growth") && table.has("largestWorkers");
   const namesProviders = clusters.every(
-    (cluster) => (isExported || cluster.row.isManaged) && readPlacement(cluster).provider
+    (cluster) => (isExported || cluster.row.isManaged || cluster.isUnlisted) && readPlacement(cluster).provider
   );
   if (!placements.length && namesProviders && selectsProvider(options)) {
     const {settings = {}, regionOf} = detectLocation(clusters, false);
@@ -180,11 +186,34 @@ interface Placement {
   readonly provider: InfrastructureProviderId | undefined;
 }
 
-const readPlacement = ({row, profile, region = ""}: ImportedClusterProfile): Placement => ({
+const readPlacement = ({row, profile, region = "", isUnlisted}: ImportedClusterProfile): Placement => ({
   profile,
   region,
-  provider: recognizeProvider(row.cell("provider"))
+  provider: isUnlisted ? genericProviderId : recognizeProvider(row.cell("provider"))
 });
+
+/**
+ * Marks the clusters whose provider is not listed. A table's column can also hold a remark such as "On premises", so
+ * there the plan's own provider comes first, if the user chose one.
+ */
+export function markUnlisted(
+  clusters: readonly ImportedClusterProfile[],
+  isFromObjects: boolean,
+  {provider}: ScenarioInput
+): readonly ImportedClusterProfile[] {
+  if (provider && !isFromObjects) return clusters;
+
+  const values = [...new Set(clusters.map(({row}) => row.cell("provider")))];
+  const unknown = values.filter((text) => !recognizeProvider(text));
+  // A Docker cluster beside real ones is a sandbox, which needs no management cluster of its own.
+  const isSandbox = (text: string) => /^docker/i.test(text) && unknown.length < values.length;
+  const unlisted = new Set(
+    unknown.filter((text) => !PLACEHOLDER.test(text) && !namesControlPlaneKind(text) && !isSandbox(text))
+  );
+  return clusters.map((cluster) =>
+    unlisted.has(cluster.row.cell("provider")) ? {...cluster, isUnlisted: true} : cluster
+  );
+}
 
 /** Returns the value that most placements have, ignoring those that have none. */
 function findCommonest<Key extends "region" | "provider">(
@@ -282,7 +311,10 @@ function describeProviders(
     names.length ? [formatInventoryImportMessage(tables, `clusters/${id}`, {names, used})] : [];
 
   const values = [...new Set(clusters.map(({row}) => row.cell("provider")))].filter(Boolean);
-  const unknown = values.filter((value) => !recognizeProvider(value)).map((name) => ({name}));
+  const unlisted = new Set(
+    clusters.flatMap(({row, isUnlisted}) => (isUnlisted && regions ? row.cell("provider") : []))
+  );
+  const unknown = values.filter((value) => !recognizeProvider(value) && !unlisted.has(value)).map((name) => ({name}));
   const recognized = [...new Set(values.flatMap((value) => recognizeProvider(value) ?? []))];
   const unapplied = recognized.filter((id) => !listFleetProviders({provider, regionProviders}).includes(id));
   const blank = regions ? clusters.filter(({row}) => !row.cell("provider")).map(({profile}) => profile) : [];
@@ -290,6 +322,7 @@ function describeProviders(
   const names = (regions ? recognized : unapplied).map((id) => getProviderMetadata(id).name);
   return [
     ...note(regions ? "providers" : "unapplied-providers", names),
+    ...note("other-provider", listQuotedRowNames(Array.from(unlisted, (name) => ({name})))),
     ...note("unknown-providers", listQuotedRowNames(unknown)),
     ...note("blank-providers", [...new Set(listQuotedRowNames(blank))])
   ];

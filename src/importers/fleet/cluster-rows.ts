@@ -36,6 +36,8 @@ export interface ImportedClusterProfile {
     | undefined;
   /** The final name of its region, once the list's places are resolved. It is "" if the row names none. */
   readonly region?: string;
+  /** Whether it names a provider that Headroom does not list, and so gets the generic one. */
+  readonly isUnlisted?: boolean;
   readonly assumption: "assumed" | "added" | "external" | "mismatch" | undefined;
 }
 

@@ -2,7 +2,7 @@
 
 import {groups, sort} from "d3-array";
 import type {MessageParams} from "../../lib/common/text/message-template.js";
-import {quoteForMessage} from "../../lib/common/text/parse.js";
+import {MAX_NAME_LENGTH, quoteForMessage} from "../../lib/common/text/parse.js";
 import type {MessageKey} from "../../lib/inputs/catalog/messages.js";
 import type {ClusterProfile} from "../../lib/inputs/scenario/field-kinds.js";
 import {type ScenarioInput, scenarioFields} from "../../lib/inputs/scenario/fields.js";
@@ -25,7 +25,7 @@ import {
 } from "../table/messages.js";
 import type {RawImportedTableRow} from "../table/raw-table.js";
 import {DEFAULT_MACHINES} from "./apply-reading.js";
-import {locateObjects, locateRows} from "./cluster-regions.js";
+import {locateObjects, locateRows, markUnlisted} from "./cluster-regions.js";
 import type {ImportedClusterProfile} from "./cluster-rows.js";
 import {getSelfManagedControlPlaneMachines} from "./cluster-rows.js";
 import type {Column} from "./columns.js";
@@ -179,7 +179,11 @@ export function convertParts(
   const emptySites = parts.flatMap((part) => part.emptySites);
   const positions = new Map(parts.flatMap(({list}) => list.source.rows).map(({place}, position) => [place, position]));
   const inListOrder = sort([...nonEmpty, ...emptySites], ({row}) => positions.get(row.place));
-  const sites = placeClusters(inListOrder, tables, options);
+  const sites = placeClusters(
+    markUnlisted(inListOrder, Boolean(table.source.isFromObjects), scenario),
+    tables,
+    options
+  );
   const placed = sites.clusters.filter(({profile}) => profile.clusters > 0);
   const locate = table.source.isFromObjects ? locateObjects : locateRows;
   const location = locate(sites.clusters, table, tables, options);
@@ -239,6 +243,11 @@ export function convertParts(
   const {classes, ...others} = {...settings, ...rows.settings};
   // A table's region column applies without setting the regions, if the plan has them already.
   if (location.unapplied && !hasRegionalProfiles({classes})) notes.push(location.unapplied);
+  const isCut = ({name}: ClusterProfile) =>
+    name.length > MAX_NAME_LENGTH && classes.some((row) => row.name === name.slice(0, MAX_NAME_LENGTH).trim());
+  const cut = listQuotedRowNames(allRows.filter(isCut));
+  if (cut.length)
+    notes.push(formatInventoryImportMessage(tables, "clusters/long-names", {names: cut, max: MAX_NAME_LENGTH}));
   notes.push(...later.notes, ...rows.notes, ...listRowChanges(scenario.classes ?? [], classes));
   return {
     value: [...classes],

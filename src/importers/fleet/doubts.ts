@@ -6,7 +6,8 @@ import type {RawImportedTableRow as Row} from "../table/raw-table.js";
 import {type Column, type ColumnSet, estimateNumber, holdsCounts, isSumOf} from "./columns.js";
 import {CONTROL_PLANE_FIELDS, isProductOf, SIZE_FIELDS} from "./count-columns.js";
 import {isForToday} from "./dated-columns.js";
-import {isDetail} from "./headings.js";
+import type {Measure} from "./headings.js";
+import {isDetail, readHeading} from "./headings.js";
 import {getRowKind} from "./row-kinds.js";
 import {isClose, listStatedTotals, sumSharing} from "./scope.js";
 
@@ -59,6 +60,21 @@ export function listUnusedCounts(set: ColumnSet): Column[] {
     column.measure || !set.find("machines", "workers") ? column.values.some(Boolean) : mayBeRole(column, set)
   );
 }
+
+const NODE_MEASURES: readonly (Measure | undefined)[] = ["machines", "workers", "controlPlane", "otherRole"];
+
+/** Returns whether a column has numbers beside a word for nodes, in its heading or in its cells. */
+export function pairsNumbersWithNodes(column: Column): boolean {
+  const cells = [...new Set(column.filled)].slice(0, SAMPLED_CELLS);
+  const isHeaded = NODE_MEASURES.includes(column.measure) && !isDetail(column) && column.time !== "bound";
+  const countsNodes = (cell: string) =>
+    [...cell.slice(0, 200).matchAll(/(?<![\w.-])\d+ ?[x×]? ?(\p{L}[\p{L} -]*)|(\p{L}[\p{L} -]*)[:=] ?\d/gu)].some(
+      ([, after, before]) => NODE_MEASURES.includes(readHeading(after ?? before ?? "").measure)
+    );
+  return cells.some((cell) => (isHeaded && /^[~≈<>]? ?[1-9]\d{0,3}(?![\w.-])/.test(cell)) || countsNodes(cell));
+}
+
+const SAMPLED_CELLS = 200;
 
 /**
  * Returns a warning for each count that differs from the list's total. A total can add up a size as it is or times its

@@ -141,7 +141,7 @@ export function toWords(text: string): string {
     .replace(/\(s\)| \(\d{1,3}\)$|^u_/g, "")
     .replace(/[à-ž]/g, (letter) => ({œ: "oe", ł: "l", ø: "avg"})[letter] ?? letter.normalize("NFD").charAt(0))
     .replace(
-      /クラスター?|マスター?|ワーカー?|[集叢][群集]|[节節][点點]|클러스터|노드|마스터|워커|状[態況态]|狀態|상태|数(?!据)|[总総#%]/g,
+      /クラスター?|マスター?|ワーカー?|[集叢][群集]|[节節][点點]|클러스터|노드|마스터|워커|状[態況态]|狀態|상태|机房|数据中心|数(?!据)|[总総#%]/g,
       " $& "
     )
     .replace(COMPOUND, (compound) => compound.replace(COMPOUND_PART, "$& "))
@@ -203,7 +203,8 @@ export const countFleetHeadings = (names: readonly string[]): number =>
 export const readHeading: (text: string) => Heading = memoize(parseHeading, (text) => [text]);
 
 function parseHeading(text: string): Heading {
-  const all = toWords(text);
+  // "Nodes (master/worker)" counts all nodes, and is not per worker.
+  const all = listPairedRoles(text) ? "nodes" : toWords(text);
   const [, size] = NODES_EACH.exec(all) ?? [];
   const [before = "", after] = all.replace(ASIDE, "").split(PER);
   const words = size ? `${before.replace(NODES_EACH, "").replace(/\beach\b/, "")} clusters`.trim() : before;
@@ -232,6 +233,20 @@ function parseHeading(text: string): Heading {
     isOtherQuantity: !found && (words.search(OTHER_QUANTITY) >= 0 || findCurrencyMentions(text).length > 0),
     nodesEach: size ? (numbersByWord[size] ?? Number(size)) : undefined
   };
+}
+
+/** Returns the roles of a heading such as "Nodes (master/worker)" in its order, or `undefined` if it names no such pair. */
+export function listPairedRoles(text: string): ("controlPlane" | "worker")[] | undefined {
+  const roles = text
+    .slice(0, 200)
+    .split("/")
+    .map((side) => {
+      const words = toWords(side);
+      const measure = words === "w" ? "workers" : findMeasure(words);
+      return measure === "workers" ? "worker" : measure === "controlPlane" ? measure : undefined;
+    });
+  const [first, second] = roles;
+  return roles.length === 2 && first && second && first !== second ? [first, second] : undefined;
 }
 
 function findMeasure(words: string): Measure | undefined {

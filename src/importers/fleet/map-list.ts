@@ -22,7 +22,7 @@ import {findDataRows} from "../table/total-rows.js";
 import {type Column, ColumnSet, describeColumn, namesControlPlane} from "./columns.js";
 import {assignCounts, CONTROL_PLANE_FIELDS, namesClusters} from "./count-columns.js";
 import {resolveDates} from "./dated-columns.js";
-import {listUnexplainedCounts, listUnusedCounts} from "./doubts.js";
+import {listUnexplainedCounts, listUnusedCounts, pairsNumbersWithNodes} from "./doubts.js";
 import {NAME_HEADINGS, namesNodePool} from "./headings.js";
 import {assignPlaces} from "./place-columns.js";
 import {editColumns, mergeReadings, type Reading, type Scope} from "./reading.js";
@@ -38,7 +38,9 @@ export interface MappedList extends RawTableWithColumnMapping {
   readonly kind: RowKind;
   readonly scopes: ReadonlyMap<Column, Scope>;
   readonly totalRows: ReadonlySet<RawImportedTableRow>;
-  /** The notes on the rows that look like totals, but count. */
+  /** The other rows that are named like a total. They are open. */
+  readonly likeTotals: ReadonlySet<RawImportedTableRow>;
+  /** The notes on the rows that add up the others, but count. */
   readonly notes: readonly string[];
   readonly open: readonly OpenItem[];
   readonly isToolOutput: boolean;
@@ -179,14 +181,18 @@ export function mapFleetTable(
   if (!hasRequiredFields && !tool && !lacksHeader(source) && !findOtherKind(source, set, tables)) {
     const columns = listUnitless(set);
     const others = giveField(namesClusters(set) ? "otherMachines" : "machines", columns);
+    const startWith = (field: string) => mergeReadings(others, giveField(field, columns.slice(0, 1)));
+    // Beside the control plane, several columns are kinds of workers, and one can be the workers or all nodes.
+    const hasRoles = set.find(...CONTROL_PLANE_FIELDS) && namesClusters(set);
     leaveOpen("unit", columns, {
-      Nodes: mergeReadings(others, giveField("machines", columns.slice(0, 1))),
+      ...(hasRoles && {Workers: startWith("workers")}),
+      ...(!(hasRoles && columns.length > 1) && {[hasRoles ? "All nodes" : "Nodes"]: startWith("machines")}),
       Clusters: giveField("clusters", columns),
       ...(namesClusters(set) && {Neither: giveField(IGNORE_COLUMN, columns)})
     });
   }
 
-  const {dataRows, notes} = findDataRows(source, set.mappings, "classes");
+  const {dataRows, notes, doubtful} = findDataRows(source, set.mappings, "classes");
   const isData = new Set(dataRows);
   const totalRows = new Set(source.rows.filter((row) => !isData.has(row)));
   const {scopes, open: unscoped} = findScopes(set, {totalRows: [...totalRows], title: source.title});
@@ -208,6 +214,7 @@ export function mapFleetTable(
     for (const column of isToolOutput ? [] : listUnusedCounts(set).filter(isAboutNodes))
       leaveOpen("unused", [column], {
         ...(size && {"Additional nodes": giveField("otherMachines", [column])}),
+        ...(!size && set.find(...CONTROL_PLANE_FIELDS) && {Workers: giveField("workers", [column])}),
         ...(!(size && column.measure && column.qualifier) && {
           "All nodes": mergeReadings(
             giveField(IGNORE_COLUMN, set.list("workers", "machines")),
@@ -219,13 +226,25 @@ export function mapFleetTable(
       });
   }
 
+  // No size is assumed beside a column that may give it.
+  if (hasRequiredFields && !isFromObjects && !open.length && !set.find("machines", "workers", "node"))
+    for (const column of set.listSpare().filter(pairsNumbersWithNodes))
+      leaveOpen("size", [column], {
+        Nodes: giveField("machines", [column]),
+        "Ignore it": giveField(IGNORE_COLUMN, [column])
+      });
+
+  // A tool's output and an exported fleet table have no totals to ask about.
+  const asked = isToolOutput || set.find("largestWorkers") ? [] : [...doubtful];
+  const answered = new Set(asked.map(([, note]) => note));
   return {
     ...withLayout({tool, columns: set.mappings, hasRequiredFields, source}),
     set,
     kind: getRowKind(set),
     scopes,
     totalRows,
-    notes: notes.filter((note) => !note.startsWith("skipped")),
+    likeTotals: new Set(asked.map(([row]) => row)),
+    notes: notes.filter((note) => !note.startsWith("skipped") && !answered.has(note)),
     open,
     isToolOutput,
     isOtherList: Boolean(isOtherList)

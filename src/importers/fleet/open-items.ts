@@ -5,7 +5,7 @@ import {quoteForMessage} from "../../lib/common/text/parse.js";
 import {toSheetChoice} from "../../lib/common/text/sheets.js";
 import {quoteShellWord} from "../../lib/common/text/shell.js";
 import {toOneLine} from "../table/messages.js";
-import {editColumns, type Meaning, type Reading} from "./reading.js";
+import {editColumns, LIKE_TOTAL_ROW, type Meaning, type Reading} from "./reading.js";
 import type {OpenItem} from "./row-results.js";
 
 interface OpenResult {
@@ -55,17 +55,20 @@ export const openValue = memoize(
 );
 
 /** Returns the result of a row that is in doubt as a whole. The cell that names it settles it. */
-export const openRow = (reason: string, heading: string, name: string): OpenResult => ({
-  state: "open",
-  item: {
-    kind: "row",
-    reason: `${quoteForMessage(name)} may not be in service, because ${reason}`,
-    detail: `is ${quoteForMessage(name)}, which may not be in service, because ${reason}`,
-    headings: [heading],
-    text: name,
-    answers: offer(heading, name, COUNT_OR_SKIP)
-  }
-});
+export function openRow(reason: string, heading: string, name: string): OpenResult {
+  const doubt = `${reason === LIKE_TOTAL_ROW ? "may not be a cluster" : "may not be in service"}, because ${reason}`;
+  return {
+    state: "open",
+    item: {
+      kind: "row",
+      reason: `${quoteForMessage(name)} ${doubt}`,
+      detail: `is ${quoteForMessage(name)}, which ${doubt}`,
+      headings: [heading],
+      text: name,
+      answers: offer(heading, name, COUNT_OR_SKIP)
+    }
+  };
+}
 
 /** Writes an edit as the flag that makes it. */
 export function formatFlag({sheets, columns = {}}: Reading): string {

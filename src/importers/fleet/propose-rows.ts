@@ -6,7 +6,7 @@ import type {RawImportedTableRow as Row} from "../table/raw-table.js";
 import {type Column, type ColumnSet, PLACEHOLDER} from "./columns.js";
 import {CONTROL_PLANE_FIELDS, namesClusters} from "./count-columns.js";
 import type {MappedList} from "./map-list.js";
-import {type Reading, type RowReading, TOTAL_ROW, UNBUILT_ROW} from "./reading.js";
+import {LIKE_TOTAL_ROW, type Reading, type RowReading, TOTAL_ROW, UNBUILT_ROW} from "./reading.js";
 import {getRowKind} from "./row-kinds.js";
 import {PLANNED, toStatus} from "./status.js";
 
@@ -17,7 +17,7 @@ interface LeftOut {
 
 /** Returns the reading of each row that does not simply count, by its key. */
 export function proposeRows(
-  {source, set, totalRows, isToolOutput}: MappedList,
+  {source, set, totalRows, likeTotals, isToolOutput}: MappedList,
   keys: readonly string[]
 ): Reading["rows"] {
   const proposed = new Map<Row, RowReading>();
@@ -30,6 +30,8 @@ export function proposeRows(
       ) ?? {};
     for (const row of rows) proposed.set(row, {meaning: "skip", reason});
   }
+
+  for (const row of likeTotals) if (!proposed.has(row)) proposed.set(row, {meaning: "open", reason: LIKE_TOTAL_ROW});
 
   // In an Excel file, a line through a row can also mean that its task is done.
   for (const row of source.rows)

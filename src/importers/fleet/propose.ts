@@ -8,7 +8,7 @@ import type {InventoryImportLookupTables} from "../table/messages.js";
 import {splitCell} from "./cell-parts.js";
 import {type Column, estimateNumber, namesControlPlane, PLACEHOLDER} from "./columns.js";
 import {CONTROL_PLANE_FIELDS, findPartCount, findRegionHeadings, listOwnSizes, SIZE_FIELDS} from "./count-columns.js";
-import {readHeading} from "./headings.js";
+import {listPairedRoles, readHeading} from "./headings.js";
 import {isStandard, type MappedList} from "./map-list.js";
 import type {ColumnReading, Meaning, Reading} from "./reading.js";
 import {crossesBorder, isMerged} from "./sheet-layout.js";
@@ -64,6 +64,7 @@ export function proposeColumns(
       isMean: column.per === "cluster",
       sizes: set.list("clusters").includes(column) ? listOwnSizes(column, set).map(({heading}) => heading) : undefined,
       region: regions.get(column),
+      roles: set.list("machines").includes(column) ? listPairedRoles(column.heading) : undefined,
       nodesEach: column.nodesEach
     };
   };

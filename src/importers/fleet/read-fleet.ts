@@ -1,14 +1,12 @@
 // Opens a fleet list, and accounts for its rows under the user's edits, the plan's reading and the proposal.
 
-import {flatRollup, rollup, sort} from "d3-array";
+import {flatRollup, sort} from "d3-array";
 import {memoize} from "../../lib/common/engine/memoize.js";
 import {sumClustersAndMachinesInProfiles} from "../../lib/inputs/scenario/parse.js";
 import {toScenarioField} from "../list-field.js";
-import {isNumericCell} from "../table/cell-numbers.js";
 import {IGNORE_COLUMN} from "../table/fields.js";
 import type {InventoryImportOptions} from "../table/list.js";
 import {formatInventoryImportMessage, type InventoryImportLookupTables} from "../table/messages.js";
-import type {RawImportedTable} from "../table/raw-table.js";
 import type {Account, Grid, GridRow, OpenItem, RowResult} from "./account.js";
 import {applyReading, type Ledger, type ReadableTable} from "./apply-reading.js";
 import {carryOver, openNewValues, toRemembered} from "./carry-over.js";
@@ -21,6 +19,8 @@ import {proposeRows} from "./propose-rows.js";
 import {mergeReadings, type Reading} from "./reading.js";
 import {mergeSpellings, toRegionName} from "./region-spellings.js";
 import {recallReading} from "./remembered.js";
+import {confineAnswers, dropIdleTicks} from "./row-choices.js";
+import {followRows, listRowKeys} from "./row-keys.js";
 import {getNumber, nameColumn} from "./sheet-layout.js";
 import type {FleetPart} from "./targets.js";
 
@@ -58,7 +58,7 @@ export function openFleetList(
   );
   const prepare = memoize((list: MappedList) => ({
     ...list,
-    keys: listRowKeys(list.source),
+    keys: listRowKeys(list),
     markManaged: createManagedMarker(list, options)
   }));
   const propose = memoize(
@@ -73,7 +73,7 @@ export function openFleetList(
     const {
       file,
       recalled,
-      chosen,
+      chosen: carried,
       open: newColumns,
       lost
     } = carryOver(remembered, edits, sheetNames ?? [], map, tables);
@@ -82,19 +82,24 @@ export function openFleetList(
     const undecided = [...(file.open ? [file.open] : []), ...newColumns, ...file.lists.flatMap(({open}) => open)];
     const [blocker] = problem ? [{kind: "column", reason: problem, headings: [], answers: []} as const] : undecided;
 
-    const parts = file.lists.map(prepare).map((list): FleetPart => {
-      const proposed = propose(list, pick(chosen, "rule"));
-      const reading = [openNewValues(proposed, list, recalled, edits), proposeCorrections(list, chosen), chosen].reduce(
-        mergeReadings
-      );
+    const lists = file.lists.map(prepare);
+    const follow = (reading: Reading) => lists.reduce((each, list) => followRows(each, list, list.keys), reading);
+    const chosen = follow(carried);
+    const complete = (list: FleetPart["list"], own: Reading) =>
+      [
+        openNewValues(propose(list, pick(own, "rule")), list, recalled, edits),
+        proposeCorrections(list, own),
+        own
+      ].reduce(mergeReadings);
+    const parts = lists.map((list): FleetPart => {
+      const reading = complete(list, chosen);
       const ledger = blocker ? block(list, reading, blocker) : applyReading(list, reading, scenario, tables);
       return {...ledger, list, reading};
     });
 
-    const keys = new Set(parts.flatMap(({list}) => (Object.keys(recalled.rows ?? {}).length ? list.keys : [])));
-    const gone = Object.keys(recalled.rows ?? {}).filter((key) => !keys.has(key));
-    if (gone.length)
-      lost.push(formatInventoryImportMessage(tables, "carry/rows", {names: gone.map((key) => `"${key}"`)}));
+    const chosenRows = Object.keys(follow(recalled).rows ?? {});
+    const keys = new Set(chosenRows.length ? lists.flatMap((list) => list.keys) : []);
+    const gone = chosenRows.filter((key) => !keys.has(key)).map((key) => `"${key.replaceAll("|", ", ")}"`);
 
     const values = new Map<string, OpenItem>();
     for (const result of blocker ? [] : parts.flatMap(({results}) => results))
@@ -106,6 +111,7 @@ export function openFleetList(
       return part ? toGrid(sheet, part, open) : [];
     });
     const notes = [...file.notes, ...new Set(file.lists.flatMap(({source, notes}) => [...source.notes, ...notes]))];
+    if (gone.length) notes.push(formatInventoryImportMessage(tables, "carry/rows", {names: gone}));
     return {
       reading: {
         ...parts.map(({reading}) => reading).reduce(mergeReadings),
@@ -122,7 +128,11 @@ export function openFleetList(
       notes,
       finish() {
         if (problem ?? open[0]) throw new Error(problem ?? open[0]?.reason);
-        const stored = toRemembered(parts, chosen, edits, options);
+        const lasting = parts.reduce((reading, part) => {
+          const read = (own: Reading) => applyReading(part.list, complete(part.list, own), scenario, tables).results;
+          return confineAnswers(dropIdleTicks(reading, part, read), part);
+        }, chosen);
+        const stored = toRemembered(parts, lasting, edits, options);
         return toScenarioField("classes", convertParts(parts, file, {notes, lost, stored}, tables, options), options);
       }
     };
@@ -137,25 +147,6 @@ const pick = ({columns = {}}: Reading, key: "field" | "rule"): Record<string, st
   Object.fromEntries(
     Object.entries(columns).flatMap(([heading, column]) => (column[key] ? [[heading, column[key]]] : []))
   );
-
-/** Identifies each row by its first two texts, which seldom change. Where that is ambiguous, it takes the whole row. */
-const listRowKeys = memoize(({rows}: RawImportedTable): string[] => {
-  const isText = (cell: string) => cell && !(/^\d/.test(cell) && isNumericCell(cell));
-  const shortKeys = rows.map(({cells, sheet}) =>
-    [...(sheet ? [sheet] : []), ...cells.filter(isText).slice(0, 2)].join("|")
-  );
-  const counts = rollup(
-    shortKeys,
-    ({length}) => length,
-    (key) => key
-  );
-  const seen = new Map<string, number>();
-  return shortKeys.map((short, index) => {
-    const key = short && counts.get(short) === 1 ? short : (rows[index]?.cells.join("|") ?? "");
-    seen.set(key, (seen.get(key) ?? 0) + 1);
-    return seen.get(key) === 1 ? key : `${key} (${seen.get(key)})`;
-  });
-});
 
 /** Leaves every row open that is not skipped, because a whole column or sheet is. */
 function block({keys}: ReadableTable, {rows = {}}: Reading, item: OpenItem): Ledger {

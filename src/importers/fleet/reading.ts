@@ -24,6 +24,8 @@ export interface ColumnReading {
   readonly sizes?: readonly string[] | undefined;
   /** The region of a pivot table's column. */
   readonly region?: string | undefined;
+  /** The role of each number in a cell such as "3 / 40", if the heading names them. */
+  readonly roles?: readonly Meaning[] | undefined;
   /** The size that a count's heading gives its clusters, as in "Small (3 nodes)". */
   readonly nodesEach?: number | undefined;
 }
@@ -46,7 +48,7 @@ export interface Reading {
   /** Whether the clusters run across the page. */
   readonly isTransposed?: boolean | undefined;
   readonly columns?: Readonly<Record<string, ColumnReading>> | undefined;
-  /** The rows by their key, which is made of their cells so that it survives sorting. */
+  /** The rows by their key, which is their ID, or else their name and region. */
   readonly rows?: Readonly<Record<string, RowReading>> | undefined;
   /** Whether it lists every column of its list, so that any other heading is new. */
   readonly isComplete?: boolean | undefined;
@@ -54,6 +56,7 @@ export interface Reading {
 
 /** The reason of a total, whose cells do not continue below it. */
 export const TOTAL_ROW = "it is a total";
+export const LIKE_TOTAL_ROW = "it is named like a total";
 /** The reason of a planned cluster, which can count at a later date. */
 export const UNBUILT_ROW = "it is planned, and has no size yet";
 

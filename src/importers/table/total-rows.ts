@@ -2,6 +2,8 @@
 
 import {group} from "d3-array";
 import {parseLocalizedNumber} from "../../lib/common/text/numbers.js";
+import {readAnnotatedCell} from "./annotated-cells.js";
+import {isNumericCell} from "./cell-numbers.js";
 import type {ColumnToFieldMapping} from "./column-mapping.js";
 import {IGNORE_COLUMN, type InventoryFileKind, inventoryFieldsByFileKind} from "./fields.js";
 import type {RawImportedTable, RawImportedTableRow as Row} from "./raw-table.js";
@@ -24,6 +26,8 @@ interface TotalRowColumns {
 interface DataRows {
   readonly dataRows: readonly Row[];
   readonly notes: readonly string[];
+  /** The data rows that are named like a total, each with its note. */
+  readonly doubtful: ReadonlyMap<Row, string>;
 }
 
 interface Entry {
@@ -68,7 +72,7 @@ export function findDataRows(
   columns: readonly ColumnToFieldMapping[],
   list: InventoryFileKind
 ): DataRows {
-  if (isFromObjects) return {dataRows: rows, notes: []};
+  if (isFromObjects) return {dataRows: rows, notes: [], doubtful: new Map()};
 
   const counts = columns.filter(({field}) => field !== IGNORE_COLUMN && !inventoryFieldsByFileKind[list][field]?.type);
   const known = {
@@ -77,7 +81,11 @@ export function findDataRows(
     isQuote: list === "quote"
   };
   const sheets = Array.from(group(rows, ({sheet}) => sheet).values(), (own) => removeTotalRows(own, known));
-  return {dataRows: sheets.flatMap(({dataRows}) => dataRows), notes: sheets.flatMap(({notes}) => notes)};
+  return {
+    dataRows: sheets.flatMap(({dataRows}) => dataRows),
+    notes: sheets.flatMap(({notes}) => notes),
+    doubtful: new Map(sheets.flatMap(({doubtful}) => [...doubtful]))
+  };
 }
 
 /** Removes the totals from rows whose name and counts are in known columns. */
@@ -92,6 +100,7 @@ export function removeTotalRows(rows: readonly Row[], columns: TotalRowColumns):
 
   const dataRows: Row[] = [];
   const notes: string[] = [];
+  const doubtful = new Map<Row, string>();
   const groupStarts: Sums[] = [];
   let above = none;
   let previous: Entry | undefined;
@@ -121,15 +130,17 @@ export function removeTotalRows(rows: readonly Row[], columns: TotalRowColumns):
       continue;
     }
 
-    if (label?.column === columns.name && !label.subject)
-      notes.push(`included ${nameRow(row.place, name)}, although it is named like a total`);
-    else if (isLast && !/\d/.test(name) && isSum())
+    if (label?.column === columns.name && (!label.subject || !label.mayBeName)) {
+      const note = `included ${nameRow(row.place, name)}, although it is named like a total`;
+      notes.push(note);
+      doubtful.set(row, note);
+    } else if (isLast && !/\d/.test(name) && isSum())
       notes.push(`included ${nameRow(row.place, name)}, although it equals the sum of the rows above it`);
     dataRows.push(row);
     above = add(above, entry);
     previous = entry;
   }
-  return {dataRows, notes};
+  return {dataRows, notes, doubtful};
 }
 
 function isLabeledTotal({name, counts}: Entry, label: Label, columns: TotalRowColumns, evidence: Evidence): boolean {
@@ -170,7 +181,8 @@ function readEntry({cells}: Row, columns: TotalRowColumns): Entry {
 
 /** Parses a number, and ignores its unit. Returns NaN if there is none. */
 function parseCount(cell = ""): number {
-  const text = cell.replace(/^\*+|(?<=\d) ?[a-z*]+$/gi, "");
+  const annotated = isNumericCell(cell) ? undefined : readAnnotatedCell(cell, "machines", "classes");
+  const text = (annotated ?? cell).replace(/^\*+|(?<=\d) ?[a-z*]+$/gi, "");
   const whole = parseLocalizedNumber(text, {integer: true});
   const parsed = "value" in whole ? whole : parseLocalizedNumber(text, {});
   return "value" in parsed ? parsed.value : Number.NaN;

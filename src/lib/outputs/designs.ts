@@ -6,7 +6,7 @@ import {formatMinutes, type RequirementMiss} from "../analyses/designs/assessmen
 import {describeUnpricedWan} from "../analyses/designs/assessment/wan.js";
 import type {Offer} from "../analyses/designs/offers/offer.js";
 import type {Option} from "../analyses/designs/options/rows.js";
-import type {DesignReport, ReportedDesign} from "../analyses/designs/report.js";
+import type {DesignReport} from "../analyses/designs/report.js";
 import {formatRecoveryTime} from "../analyses/failure/hardware-wait.js";
 import {type Currency, convertDollarAmountsInText, formatUsdInCurrency} from "../common/text/currency.js";
 import {formatPercent, joinParagraphs, upperFirst} from "../common/text/format.js";
@@ -49,24 +49,24 @@ export function formatDesignReport(
   catalog: Catalog,
   given: ScenarioInput = {}
 ): string {
-  const {headline, designs, list, savings, clustersWithinBudget, months} = report;
+  const {headline, list, savings, clustersWithinBudget} = report;
+  const {months} = list;
   const convert = (text: string) => convertDollarAmountsInText(text, currency);
   const formatUsd = (usd: number) => formatUsdInCurrency(usd, currency);
 
-  const getRow = ({name}: ReportedDesign) => list.rows.find((row) => row.name === name) as Option;
-  const formatName = (design: ReportedDesign, index: number) => {
-    const {labels} = summarizeLayout(getRow(design), list, currency);
-    return [`${index + 1}. ${design.name}`, ...(labels.length ? [`(${labels.join(", ")})`] : [])].join("\n");
+  const formatName = (row: Option, index: number) => {
+    const {labels} = summarizeLayout(row, list, currency);
+    return [`${index + 1}. ${row.name}`, ...(labels.length ? [`(${labels.join(", ")})`] : [])].join("\n");
   };
 
-  const rows = designs.map((design, index) => [
-    formatName(design, index),
+  const rows = report.rows.map(({design, ...row}, index) => [
+    formatName(row, index),
     formatUsd(design.tco),
     formatUsd(design.amortizedMonthly),
     formatRecoveryTime(design, formatMinutes).replace(" + ", "\n+ "),
     formatPercent(design.blastRadius),
     formatPercent(design.regionBlastRadius),
-    design.meetsRequirements ? "Yes" : "No"
+    row.meetsRequirements ? "Yes" : "No"
   ]);
   const headings = [
     "DESIGN",
@@ -78,11 +78,11 @@ export function formatDesignReport(
     "MEETS\nREQUIREMENTS"
   ];
 
-  const notes = designs.map((design, index) => {
+  const notes = report.rows.map(({design, description, changes}, index) => {
     const wan = upperFirst(describeUnpricedWan(design.unpricedWanMbps, catalog));
-    const sentences = [getRow(design).description, design.details, convert(describeDesignVerdict(design)), wan];
+    const sentences = [description, design.details, convert(describeDesignVerdict(design)), wan];
     const text = sentences.flatMap((sentence) => (sentence ? `${sentence.replace(/\.$/, "")}.` : []));
-    return wrapText([...text, formatFlagsForText(design.changes, given)].join(" ").trim(), `${index + 1}. `);
+    return wrapText([...text, formatFlagsForText(changes, given)].join(" ").trim(), `${index + 1}. `);
   });
 
   return joinParagraphs(

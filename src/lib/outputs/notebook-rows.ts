@@ -5,7 +5,7 @@ import {buildBom, nameTierOfLine} from "../analyses/bom/bom.js";
 import {toTargetFields, toTotalFields} from "../analyses/bom/columns.js";
 import {sumBomLines} from "../analyses/bom/groups.js";
 import {type DesignAssessment, describeDesignVerdict} from "../analyses/designs/assessment/assess.js";
-import type {ReportedDesign} from "../analyses/designs/report.js";
+import type {ReportedOption} from "../analyses/designs/report.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {buildOrderBom, type CostedPlan} from "../analyses/growth/order-bom.js";
 import type {Currency} from "../common/text/currency.js";
@@ -174,14 +174,14 @@ export function toTcoColumns(design: DesignAssessment, plan: Plan): TcoColumns {
   return {tcoUsd: tco, meetsRequirements, problems: meetsRequirements ? "" : describeDesignVerdict(design)};
 }
 
-export function toDesignRows(designs: readonly ReportedDesign[]): DesignRow[] {
-  return designs.map((design, index) => ({
+export function toDesignRows(rows: readonly ReportedOption[]): DesignRow[] {
+  return rows.map(({design, ...row}, index) => ({
     rank: index + 1,
-    name: design.name,
-    recommended: design.isRecommended,
-    current: design.isCurrent,
-    meetsRequirements: design.meetsRequirements,
-    problems: design.meetsRequirements ? "" : describeDesignVerdict(design),
+    name: row.name,
+    recommended: row.isBest,
+    current: row.isCurrent,
+    meetsRequirements: row.meetsRequirements,
+    problems: row.meetsRequirements ? "" : describeDesignVerdict(design),
     layout: design.layout,
     managementClusters: design.managementClusters,
     upfrontUsd: design.upfront,
@@ -190,7 +190,7 @@ export function toDesignRows(designs: readonly ReportedDesign[]): DesignRow[] {
     tcoUsd: design.tco,
     rtoMinutes: design.recoveryMinutes,
     blastRadius: design.blastRadius,
-    scenario: addAliases(structuredClone(withVersion(design.scenario))),
+    scenario: addAliases(structuredClone(withVersion(row.scenario))),
     hardwareWaitDays: design.hardwareWaitDays
   }));
 }

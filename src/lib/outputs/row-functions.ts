@@ -98,7 +98,7 @@ export function listDesignRows(
   options: DateOptions = {}
 ): DesignRow[] {
   const {input, catalog} = readScenario(source, scenario, options);
-  return toDesignRows(buildDesignReport(input, catalog, resolveToday(source, options)).designs);
+  return toDesignRows(buildDesignReport(input, catalog, resolveToday(source, options)).rows);
 }
 
 export function listSpendingRows(

@@ -2,10 +2,12 @@
 
 import type {Locator} from "playwright-core";
 import {MAX_OPTIONS} from "../../../src/lib/analyses/compare/comparison.js";
+import type {Sheet} from "../../../src/lib/analyses/compare/sheet/sheet.js";
 import {applyOption} from "../../../src/lib/analyses/compare/sheet/sheet.js";
 import {parseSheet} from "../../../src/lib/analyses/compare/sheet/stored.js";
 import {parseScenarioQuery} from "../../../src/lib/inputs/scenario/link.js";
 import {initialExampleScenario} from "../../../src/lib/inputs/scenario/scale-tiers.js";
+import {listRedesigns} from "../../sheet/architecture.js";
 import {catalog} from "../../support/library.js";
 import {TODAY} from "../clock.js";
 import {computeTco, keepAsOption, openOptionsDialog, readColumns} from "../sheet.js";
@@ -19,12 +21,30 @@ interface ListedOption {
   readonly applies: boolean;
 }
 
-/** Lists the options in a screen's address, in the order of the dialog. A plan without options is the only one. */
-function listOptions(screen: Screen): ListedOption[] {
+function readDocument(screen: Screen): {input: ListedOption["input"]; sheet: Sheet | undefined} {
   const parameters = readParameters(screen);
   const input = parameters.size ? parseScenarioQuery(String(parameters), catalog).input : initialExampleScenario;
   const text = parameters.get("d.sheet");
-  const sheet = text ? parseSheet(text, input, {catalog, today: TODAY, books: []}).sheet : undefined;
+  return {input, sheet: text ? parseSheet(text, input, {catalog, today: TODAY, books: []}).sheet : undefined};
+}
+
+/** These steps travel through the history, rename a hub, or take an option's own settings back. */
+const unjudged = ["undo", "redo", "back", "forward", "rename-region", "edit-option"];
+/** These can name the layout, the place or the hardware of the selected option. */
+const redesigns = ["layout", "hardware", "provider", "method", "lock", "hubs", "map-hub"];
+
+/** Checks that a step left the hubs, the failover, the place and the prices of the user's other options alone. */
+export function checkOtherOptions(meeting: Meeting, step: string): void {
+  const [before, after] = [meeting.before, meeting.now].map((screen) => readDocument(screen).sheet);
+  if (!before || !after || unjudged.includes(step)) return;
+
+  const named = step === "reset" ? before.baseline : redesigns.includes(step) ? before.selected : undefined;
+  meeting.report("options", listRedesigns(before, after, named).join("; "));
+}
+
+/** Lists the options in a screen's address, in the order of the dialog. A plan without options is the only one. */
+function listOptions(screen: Screen): ListedOption[] {
+  const {input, sheet} = readDocument(screen);
   if (!sheet) return [{input, isSelected: true, applies: true}];
 
   return sheet.options.map((option) => {

@@ -12,7 +12,7 @@ import {documentActions} from "./document-actions.js";
 import {fleetActions} from "./fleet-actions.js";
 import {Meeting} from "./meeting.js";
 import {notebookActions} from "./notebook-actions.js";
-import {optionActions} from "./option-actions.js";
+import {checkOtherOptions, optionActions} from "./option-actions.js";
 import {regionActions} from "./region-actions.js";
 import {compareFigures, hasNoPlan} from "./screen.js";
 
@@ -114,6 +114,7 @@ async function take(meeting: Meeting, step: string): Promise<void> {
   await action.run(meeting, argument);
   meeting.now = await meeting.lookAtTop();
   checkScreen(meeting, action);
+  checkOtherOptions(meeting, name);
 }
 
 async function goToPage(meeting: Meeting, title: string | undefined): Promise<void> {

@@ -86,13 +86,15 @@ export interface DecisionMemo {
 /**
  * @param list the plan's list of layouts, which prices failover and the remedies
  * @param unsurvived the failure that the comparison sheet requires, if the plan is not sized for it
+ * @param unmet the sheet's other requirements that the plan does without, as phrases
  */
 export function buildDecisionMemo(
   bomPlan: BomPlan,
   catalog: Catalog,
   date: string,
   list?: OptionList,
-  unsurvived?: Scenario["survive"]
+  unsurvived?: Scenario["survive"],
+  unmet: readonly string[] = []
 ): DecisionMemo {
   const plan = bomPlan.ordered;
   const forecast = forecastGrowth(bomPlan.inputs, catalog, date);
@@ -101,7 +103,10 @@ export function buildDecisionMemo(
     problems.filter(isListed).map(({message}) => message);
   const [obstacle = ""] = listMessages(({severity, code}) => severity === "blocker" || code === "no-price");
   const [problem = ""] = listMessages(({severity, isLimit}) => severity === "blocker" || isLimit);
-  const shortfall = unsurvived ? [describeUnsurvived(unsurvived, catalog)] : [];
+  const shortfall = [
+    ...(unsurvived ? [describeUnsurvived(unsurvived, catalog)] : []),
+    ...unmet.map((text) => `${text}.`)
+  ];
   const misses = [...shortfall, ...listMessages(({severity}) => severity === "requirements")];
   const redundancyGap = explainMissingNPlusOneRedundancy(analyzeZoneClusterAndRegionOutages(plan, catalog), catalog);
   const actions = buildActionPlan(forecast, catalog).map((action) => formatActionWithDeadlineAndReason(action, date));

@@ -1,6 +1,7 @@
 // Calculates one column of the comparison sheet.
 
-import {max, sum} from "d3-array";
+import {max, sort, sum} from "d3-array";
+import {isSameData} from "../../common/engine/memoize-by-value.js";
 import {getDisplayCurrency} from "../../common/text/currency.js";
 import {splitSentences} from "../../common/text/format.js";
 import type {NotebookValue} from "../../inputs/scenario/notebook/rows.js";
@@ -8,6 +9,8 @@ import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import {isConfined} from "../../inputs/scenario/residency.js";
 import {getHostRegion} from "../../model/base/host-region.js";
 import {countManageableClusters} from "../../model/plan/capacity.js";
+import type {Plan} from "../../model/plan/values.js";
+import {checkOwnBook} from "../../notices/cost-notices.js";
 import {describeLicenses} from "../../notices/workload-licenses.js";
 import {groupBom, groupNotebookLines} from "../bom/groups.js";
 import {listDesignRisks} from "../decision/design-risks.js";
@@ -39,7 +42,10 @@ export interface ColumnFigures extends DesignFigures {
   readonly workloadLicensesUsd: number;
   /** The managed control plane fees of the workload clusters, in USD per month. The TCO excludes them. */
   readonly workloadFeesUsd: number;
-  readonly isApproved: boolean;
+  /** The approval that it builds on: its TCO in USD, and whether this plan has its hubs. */
+  readonly approval: {readonly tco: number | undefined; readonly isSameLayout: boolean} | undefined;
+  /** The name of the user's price book, if built-in prices stand in for it. Otherwise, it is "". */
+  readonly missingBook: string;
   /** The upfront cost of the approved order in USD, or 0. */
   readonly approvedUsd: number;
   /** The workload clusters that its management clusters can manage. */
@@ -82,11 +88,22 @@ export function measureColumn(forecast: GrowthForecast, region?: string): Column
     licenses: describeLicenses(plan),
     workloadLicensesUsd: sumWorkloadLicenses(forecast),
     workloadFeesUsd: estimateWorkloadFees(plan, catalog),
-    isApproved: Boolean(scenario.approved),
+    approval: compareWithApproval(bomPlan.ordered),
+    missingBook: checkOwnBook(scenario, catalog) ? scenario.ownBook : "",
     approvedUsd: sum(scenario.approved?.order ?? [], ({upfront}) => upfront),
     capacity: countManageableClusters(plan),
     nextCluster: scaleOuts[0]?.date,
     outlook: region === undefined ? undefined : assessOutlook(forecast, region)
+  };
+}
+
+function compareWithApproval({scenario: {approved}, demand}: Plan): ColumnFigures["approval"] {
+  if (!approved) return undefined;
+  const listHubs = (clusters: readonly {readonly region: string}[]) =>
+    sort(new Set(clusters.map(({region}) => region)));
+  return {
+    tco: approved.tco,
+    isSameLayout: isSameData(listHubs(approved.design.clusters), listHubs(demand.managementClusters))
   };
 }
 

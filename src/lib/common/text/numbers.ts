@@ -200,7 +200,7 @@ function createNumberError(
   const requirement = options.requirement ?? describeAllowedRange(options);
 
   if (value === undefined) {
-    const inUnit = unit && /\d\s*\p{L}/u.test(text) ? ` (in ${unit})` : "";
+    const inUnit = unit && /\d\s*\p{L}|\p{Sc}/u.test(text) ? ` (in ${unit})` : "";
     return {problem: `${requirement}${inUnit}, got ${quoteForMessage(text)}`};
   }
 

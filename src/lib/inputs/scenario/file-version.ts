@@ -53,7 +53,9 @@ export function readVersion(content: Content): number | undefined {
   return hasAllVersion2Fields(content) ? (firstVersions.find(([key]) => key in content)?.[1] ?? 12) : undefined;
 }
 
-function checkVersion(version: unknown): number {
+function checkVersion(given: unknown): number {
+  // A template or an editor can put a number in quotes.
+  const version = typeof given === "string" && /^\d+$/.test(given) ? Number(given) : given;
   if (typeof version === "number" && Number.isInteger(version) && version >= 1 && version <= CURRENT_DEFAULTS_VERSION)
     return version;
   throw new Error(

@@ -61,7 +61,9 @@ export function keepPlaces(before: ScenarioInput, after: ScenarioInput, catalog:
 }
 
 function keepPriceRegion([old, region]: Rename, input: ScenarioInput, catalog: Catalog): Region {
-  const cloud = getRegionBook(region.name, input);
+  // A hub on premises still pays the region's own cloud for traffic.
+  const book = getRegionBook(region.name, input);
+  const cloud = book === "onprem" ? getCloud(region.name, input) : book;
   if (cloud === "onprem" || region.priceRegion !== old.priceRegion) return region;
 
   const findId = (name: string) => locateCloudRegion(name, cloud, catalog)?.location.region;

@@ -1,8 +1,9 @@
 // Exports the ranked designs in the headroom.designs/1 format, or as CSV.
 
+import {least} from "d3-array";
 import {describeDesignVerdict} from "../../analyses/designs/assessment/assess.js";
 import type {Offer} from "../../analyses/designs/offers/offer.js";
-import type {DesignReport, ReportedDesign} from "../../analyses/designs/report.js";
+import type {DesignReport} from "../../analyses/designs/report.js";
 import {formatCsv} from "../../common/text/format.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {withVersion} from "../../inputs/scenario/file-version.js";
@@ -42,28 +43,44 @@ const designFields = [
   "hardwareWaitDays"
 ] as const;
 
-function toReleasedDesign(design: ReportedDesign) {
-  const {earlyScaleOut, misses} = design;
-  return {
-    ...pickFields(design, designFields),
-    scenario: withVersion(design.scenario),
-    earlyScaleOut: earlyScaleOut && pickFields(earlyScaleOut, ["date", "managementClusters", "movedClusters"]),
-    misses: misses.map((miss) => pickFields(miss, ["requirement", "month", "date", "needed", "message", "summary"]))
-  };
+/** Lists the designs of the format. It calls the best row recommended, even if that is the user's own choice. */
+export function listReleasedDesigns({rows}: Pick<DesignReport, "rows">) {
+  const cheapest = least(
+    rows.filter(({qualifies}) => qualifies),
+    ({design}) => design.tco
+  );
+  return rows.map((row) => {
+    const {earlyScaleOut, misses} = row.design;
+    const labels = {isRecommended: row.isBest, isLowestCost: row === cheapest};
+    const own = pickFields(row, ["name", "meetsRequirements", "changes", "scenario", "isCurrent"]);
+    return {
+      ...pickFields({...row.design, ...own, ...labels}, designFields),
+      scenario: withVersion(row.scenario),
+      earlyScaleOut: earlyScaleOut && pickFields(earlyScaleOut, ["date", "managementClusters", "movedClusters"]),
+      misses: misses.map((miss) => pickFields(miss, ["requirement", "month", "date", "needed", "message", "summary"]))
+    };
+  });
 }
 
 /** Adds the flags that, appended to the searched command line, reproduce each design, saving and relaxation. */
 export function buildDesignsJson(report: DesignReport, given: ScenarioInput = {}): object {
-  const {designs, savings, relaxations, withinBudget, cheaperDesign} = report;
+  const {list, savings, withinBudget, cheaperDesign} = report;
   const withFlags = <Row extends {readonly changes: ScenarioInput}>(row: Row) => ({
     ...row,
     flags: listFlags(row.changes, given).join(" ")
   });
   return {
     schema: "headroom.designs/1",
-    ...pickFields(report, ["headline", "hasRequirements", "months", "until", "screened", "clustersWithinBudget"]),
-    designs: designs.map(toReleasedDesign).map(withFlags),
-    relaxations: relaxations.map((row) =>
+    ...pickFields({...list, ...report}, [
+      "headline",
+      "hasRequirements",
+      "months",
+      "until",
+      "screened",
+      "clustersWithinBudget"
+    ]),
+    designs: listReleasedDesigns(report).map(withFlags),
+    relaxations: (list.advice?.relaxations ?? []).map((row) =>
       withFlags(pickFields(row, ["requirement", "label", "changes", "design", "tco"]))
     ),
     savings: savings.map(toReleasedSaving).map(withFlags),
@@ -91,7 +108,7 @@ const toReleasedOffer = ({label, note, changes, design, addedUsd}: Offer) => ({
 });
 
 /** Returns a design as one flat row. */
-function toDesignRow(design: ReportedDesign, index: number, given: ScenarioInput) {
+function toDesignRow(design: ReturnType<typeof listReleasedDesigns>[number], index: number, given: ScenarioInput) {
   return {
     rank: index + 1,
     design: design.name,
@@ -117,7 +134,7 @@ function toDesignRow(design: ReportedDesign, index: number, given: ScenarioInput
   };
 }
 
-export function formatDesignsCsv({designs}: DesignReport, given: ScenarioInput = {}): string {
-  const rows = designs.map((design, index) => toDesignRow(design, index, given));
+export function formatDesignsCsv(report: DesignReport, given: ScenarioInput = {}): string {
+  const rows = listReleasedDesigns(report).map((design, index) => toDesignRow(design, index, given));
   return formatCsv(Object.keys(rows[0] ?? {}), rows);
 }

@@ -19,6 +19,10 @@ export interface Column {
   readonly ownFacts: readonly string[];
   /** The failure that the plan must survive and this option is not sized for, such as "a region", or "". */
   readonly unsurvived: string;
+  /** The other shared requirements that it does without, as phrases. */
+  readonly unmet?: readonly string[];
+  /** Whether any approval that it has was given to another column. */
+  readonly isVariant?: boolean;
   readonly figures: ColumnFigures | undefined;
 }
 
@@ -60,16 +64,20 @@ export function isComparable(a: Column, b: Column, exceptIn = ""): boolean {
   const describe = (column: Column) => {
     const {figures, ownFacts} = column;
     if (!figures?.cost || !getDesign(column)?.isPriced || ownFacts.some((fact) => fact !== exceptIn)) return undefined;
-    return `${figures.cost.money.months} ${figures.isApproved}`;
+    return `${figures.cost.money.months} ${Boolean(figures.approval)} ${figures.missingBook}`;
   };
   return describe(a) !== undefined && describe(a) === describe(b);
 }
 
 /** Lists the requirements that a column misses, or else the reason why it does not work. Amounts are in USD. */
-export function listShortfalls({figures, unsurvived}: Column): string[] {
+export function listShortfalls({figures, unsurvived, unmet = []}: Column): string[] {
   const {fault = "", misses = []} = figures?.cost?.design ?? {};
   if (fault) return [`Cannot be used. ${fault}`];
-  return [...(unsurvived ? [describeMissingReserve(unsurvived, figures)] : []), ...misses.map(({summary}) => summary)];
+  return [
+    ...(unsurvived ? [describeMissingReserve(unsurvived, figures)] : []),
+    ...unmet,
+    ...misses.map(({summary}) => summary)
+  ];
 }
 
 /** An option can fail over today without a reserve for that failure. Its two cells must not contradict each other. */

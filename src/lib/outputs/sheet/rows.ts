@@ -6,7 +6,8 @@ import type {CostParts} from "../../analyses/designs/assessment/tco-parts.js";
 import type {FailureSummary} from "../../analyses/failure/largest.js";
 import type {ColumnFigures} from "../../analyses/queries/column.js";
 import {formatMs, formatRoundTrip} from "../../analyses/regions/round-trips.js";
-import {convertDollarAmountsInText, formatCurrencyAmount} from "../../common/text/currency.js";
+import type {Currency} from "../../common/text/currency.js";
+import {convertDollarAmountsInText, formatCurrencyAmount, formatUsdInCurrency} from "../../common/text/currency.js";
 import {formatCount, formatList, formatNumber, formatUpToTenDecimals, lowerFirst} from "../../common/text/format.js";
 import {getRowId} from "../../inputs/scenario/notebook/rows.js";
 import {formatTcoLabel} from "../../model/cost/cost.js";
@@ -250,10 +251,22 @@ export function hasMaps({columns}: ComparisonSheet): boolean {
 /** Lists what a column's heading says besides its name: its state, and any facts of its own. */
 export function listColumnLabels(column: Column, sheet: ComparisonSheet): string[] {
   const {ownFacts, figures} = column;
-  const isApproved = sheet.columns.some((other) => other.figures?.isApproved);
+  const isApproved = sheet.columns.some((other) => other.figures?.approval);
   return [
-    isApproved && figures && (figures.isApproved ? "Approved" : "Before approval"),
+    isApproved && figures && describeApproval(column, sheet.currency),
+    figures?.missingBook && `Built-in prices, because the price book "${figures.missingBook}" is not in this browser`,
     ownFacts.length > 0 && `Has its own ${formatList(ownFacts)}, so it is not ranked`,
     column.problem && `Does not apply: ${lowerFirst(column.problem)}`
   ].flatMap((label) => label || []);
+}
+
+/** A column that builds on the approved hardware is not the approved design, and an approved design can change its price. */
+function describeApproval(column: Column, currency: Currency): string {
+  const {approval} = column.figures ?? {};
+  if (!approval) return "Before approval";
+  if (column.isVariant || !approval.isSameLayout) return "Not approved, but reuses the approved hardware";
+
+  const {tco} = approval;
+  const isSamePrice = tco === undefined || Math.round(tco * currency.rate) === getTco(column, currency);
+  return isSamePrice ? "Approved" : `Approved at ${formatUsdInCurrency(tco, currency)}`;
 }

@@ -4,13 +4,13 @@ import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {assessDesign} from "../../../../src/lib/analyses/designs/assessment/assess.js";
 import {buildDesignReport} from "../../../../src/lib/analyses/designs/report.js";
-import {type DesignSearchResult, searchDesigns} from "../../../../src/lib/analyses/designs/search.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import {listSlowLinks} from "../../../../src/lib/model/placement/latency.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {getCatalog, realisticFleet, toScenario} from "../../../sizing-properties/fleets.js";
+import {type DesignSearchResult, reportDesigns, searchDesigns} from "../../../support/designs.js";
 import {onprem} from "../../../support/priced.js";
 import {xlOnNkp} from "../../../support/xl.js";
 
@@ -52,7 +52,7 @@ test("the automatic plan is within 5 percent of the recommendation for 90 percen
 describe("a cheaper design that gives something up", () => {
   test("is listed, but neither recommended nor a way to save, if it manages regions remotely", () => {
     const input = {clusters: 1_200, machines: 30_000, regions: createEqualRegions(3)};
-    const {designs, savings} = buildDesignReport(input, onprem, TODAY);
+    const {designs, savings} = reportDesigns(input, onprem, TODAY);
     const cheapest = designs.find(({isLowestCost}) => isLowestCost);
 
     expect(designs[0]).toMatchObject({isRecommended: true, layout: "regional", tradeOff: "", regionBlastRadius: 1 / 3});

@@ -3,13 +3,13 @@ import {
   explainLayoutComparisonValue,
   explainPlanValueInAnyLayout
 } from "../../../../src/lib/analyses/designs/candidates/explain.js";
-import {planAllLayouts} from "../../../../src/lib/analyses/designs/candidates/layouts.js";
 import {analyzeZoneClusterAndRegionOutages} from "../../../../src/lib/analyses/failure/failure.js";
 import {groupFailures} from "../../../../src/lib/analyses/failure/groups.js";
 import {type ScenarioInput, scenarioFields} from "../../../../src/lib/inputs/scenario/fields.js";
 import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {planAllLayouts} from "../../../support/designs.js";
 import {evaluate} from "../../../support/explanation-checker.js";
 import {collectExplanationInputs} from "../../../support/explanation-inputs.js";
 import {catalog, pricedCatalog} from "../../../support/library.js";

@@ -5,7 +5,7 @@ import {
   roundLayoutCostColumn
 } from "../../../../src/lib/analyses/designs/candidates/describe.js";
 import {explainPlanValueInAnyLayout} from "../../../../src/lib/analyses/designs/candidates/explain.js";
-import {explainWhyLayoutIsRuledOut, planAllLayouts} from "../../../../src/lib/analyses/designs/candidates/layouts.js";
+import {explainWhyLayoutIsRuledOut} from "../../../../src/lib/analyses/designs/candidates/layouts.js";
 import {
   answerLayoutQuestions,
   describeAdvisedLayout
@@ -18,6 +18,7 @@ import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {scheduleUpgradeStages} from "../../../../src/lib/model/rollout/upgrade-order.js";
+import {planAllLayouts} from "../../../support/designs.js";
 import {catalog} from "../../../support/library.js";
 import {aws, onprem} from "../../../support/price-books.js";
 

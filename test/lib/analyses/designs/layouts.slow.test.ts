@@ -1,11 +1,12 @@
 import {greatest} from "d3-array";
 import * as fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {comparedManagementLayoutIds, planAllLayouts} from "../../../../src/lib/analyses/designs/candidates/layouts.js";
+import {comparedManagementLayoutIds} from "../../../../src/lib/analyses/designs/candidates/layouts.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {validateScenario} from "../../../../src/lib/inputs/scenario/file.js";
 import {findClusterctlRateLimit} from "../../../../src/lib/model/placement/recovery-time.js";
 import {planBom} from "../../../../src/lib/model/plan/bom-plan.js";
+import {planAllLayouts} from "../../../support/designs.js";
 import {catalog} from "../../../support/library.js";
 import {tries} from "../../../support/tries.js";
 import {multiRegionScenario, numberedRegions} from "./fleets.js";

@@ -11,7 +11,6 @@ import {
 } from "../../../../src/lib/analyses/designs/assessment/requirements.js";
 import {createFleet} from "../../../../src/lib/analyses/designs/candidates/settings.js";
 import {listOptions} from "../../../../src/lib/analyses/designs/options/list.js";
-import {searchDesigns} from "../../../../src/lib/analyses/designs/search.js";
 import {runSteps} from "../../../../src/lib/analyses/designs/steps.js";
 import {analyzeZoneClusterAndRegionOutages} from "../../../../src/lib/analyses/failure/failure.js";
 import {findWorstFailure} from "../../../../src/lib/analyses/failure/messages.js";
@@ -23,6 +22,7 @@ import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
 import {getLargestManagementClusterLoad} from "../../../../src/operations/config/context.js";
+import {searchDesigns} from "../../../support/designs.js";
 import {aws, onprem} from "../../../support/priced.js";
 
 const TODAY = "2026-12-28";

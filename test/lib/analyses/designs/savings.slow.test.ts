@@ -9,6 +9,7 @@ import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js"
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {judgeSelection} from "../../../../src/lib/outputs/sheet/verdict.js";
+import {reportDesigns} from "../../../support/designs.js";
 import {aws, azure, catalogs, onprem} from "../../../support/priced.js";
 import {buildSheet, getCells} from "../../../support/sheet.js";
 
@@ -123,7 +124,7 @@ describe("a cheaper design that fails in the middle of the forecast", () => {
   const single = {layout: "single", managementClusters: 1} as const;
 
   test("is not recommended", () => {
-    const [best] = buildDesignReport({...peaking, ...single, horizon: 9}, aws, TODAY).designs;
+    const [best] = reportDesigns({...peaking, ...single, horizon: 9}, aws, TODAY).designs;
     expect(best?.isCurrent).toBe(false);
     expect(best?.fault).toBe("");
   });

@@ -1,12 +1,12 @@
 import {describe, expect, test} from "vitest";
 import {assessDesign} from "../../../../src/lib/analyses/designs/assessment/assess.js";
 import {findRequirementMisses} from "../../../../src/lib/analyses/designs/assessment/requirements.js";
-import {type RankedDesign, searchDesigns} from "../../../../src/lib/analyses/designs/search.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
+import {searchDesigns} from "../../../support/designs.js";
 import {onprem} from "../../../support/priced.js";
 
-const qualifies = ({meetsRequirements, drawback}: Pick<RankedDesign, "meetsRequirements" | "drawback">) =>
+const qualifies = ({meetsRequirements, drawback}: {meetsRequirements: boolean; drawback: string}) =>
   meetsRequirements && !drawback;
 
 const TODAY = "2026-12-28";

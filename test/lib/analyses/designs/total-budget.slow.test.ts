@@ -1,13 +1,13 @@
 import {describe, expect, test} from "vitest";
 import {countClustersWithinBudget} from "../../../../src/lib/analyses/designs/assessment/budget.js";
 import {findForecastMisses} from "../../../../src/lib/analyses/designs/assessment/requirements.js";
-import {searchDesigns} from "../../../../src/lib/analyses/designs/search.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {convertDollarAmountsInText} from "../../../../src/lib/common/text/currency.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {getInputUnit} from "../../../../src/lib/inputs/scenario/input-units.js";
 import {completeScenario} from "../../../../src/lib/inputs/scenario/scenario.js";
 import {commandLine, commandOutput} from "../../../support/cli-files.js";
+import {searchDesigns} from "../../../support/designs.js";
 import {aws} from "../../../support/priced.js";
 
 const TODAY = "2026-12-31";

@@ -24,6 +24,20 @@ const enter = (code: string, value: string) =>
   });
 
 describe("the currency form", () => {
+  test.each([
+    ["1.085", 1.085],
+    ["0,920", 0.92],
+    ["1,08", 1.08],
+    ["1380", 1_380],
+    ["16 250", 16_250]
+  ])("reads the rate %s", (text, rate) => {
+    expect(enter("CHF", text)).toEqual({currency: {CHF: rate}});
+  });
+
+  test("refuses a rate that could have a decimal comma or a thousands separator", () => {
+    expect(() => enter("CHF", "1,085")).toThrow("1.085 or 1085");
+  });
+
   test("keeps the amounts that the user entered when the exchange rate is corrected", () => {
     expect(enter("EUR", "0.5")).toEqual({
       currency: {EUR: 0.5},

@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {buildDecisionMemo} from "../../../../src/lib/analyses/compare/memo.js";
-import {explainWhyLayoutIsRuledOut, planAllLayouts} from "../../../../src/lib/analyses/designs/candidates/layouts.js";
+import {explainWhyLayoutIsRuledOut} from "../../../../src/lib/analyses/designs/candidates/layouts.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {withoutOrder} from "../../../../src/lib/model/plan/bom-plan.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
@@ -10,6 +10,7 @@ import {isInfeasible} from "../../../../src/lib/notices/problems.js";
 import {formatPlanComparisonSummary} from "../../../../src/lib/outputs/compare.js";
 import {describeAlternative} from "../../../../src/lib/outputs/memo.js";
 import {judgeSelection} from "../../../../src/lib/outputs/sheet/verdict.js";
+import {planAllLayouts} from "../../../support/designs.js";
 import {catalog} from "../../../support/library.js";
 import {onprem as priced, toOption} from "../../../support/priced.js";
 import {buildSheet} from "../../../support/sheet.js";

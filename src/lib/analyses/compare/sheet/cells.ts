@@ -33,6 +33,8 @@ const groups: ReadonlyMap<string, readonly FieldKey[]> = new Map(
   })
 );
 
+export const fleetKeys = groups.get("fleet") ?? [];
+
 const groupByKey = new Map([...groups].flatMap(([id, keys]) => keys.map((key) => [key, id] as const)));
 
 /** The maps whose entries are independent. The others, such as `ownHosts`, describe one thing. */
@@ -47,12 +49,18 @@ export const PRICE_REGION = "priceRegion.@";
 const byPurchase = (input: ScenarioInput) => (usesNewOnPremServers(input) ? "servers" : resolvePriceBookId(input));
 const byNodeKind = (input: ScenarioInput) => (input.bareMetal ? "metal" : "vm");
 
+/** The services that only a cloud has. */
+export const cloudOnlyIds: readonly string[] = splitKeys(
+  "managedMetrics managedControlPlane controlPlaneTier extendedSupport"
+);
+
 /** The cells that have one value per place. All options in that place share it. */
 const scopes = new Map<string, (input: ScenarioInput) => string>([
   ["ownBook", resolvePriceBookId],
   ["discountPercent", resolvePriceBookId],
   ["pools", resolvePriceBookId],
   ["instanceFamilies", resolvePriceBookId],
+  ...cloudOnlyIds.map((id) => [id, resolvePriceBookId] as const),
   ["oneTimeCosts.network", byPurchase],
   ["oneTimeCosts.racks", byPurchase],
   ["server", byNodeKind],

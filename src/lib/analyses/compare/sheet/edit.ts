@@ -5,23 +5,34 @@ import {getDisplayCurrency} from "../../../common/text/currency.js";
 import {changeExchangeRate} from "../../../inputs/scenario/exchange-rate.js";
 import type {ScenarioInput} from "../../../inputs/scenario/fields.js";
 import {formatPoolChoices, listPoolChoices} from "../../../inputs/scenario/pool-choices.js";
-import {completeScenario} from "../../../inputs/scenario/scenario.js";
+import {completeScenario, resolvePriceBookId} from "../../../inputs/scenario/scenario.js";
 import {parseNodeShape} from "../../../inputs/scenario/vm-sizes.js";
 import {
   addScope,
   type Cells,
+  cloudOnlyIds,
   isChoice,
   isCommon,
   isSameCell,
   listChangedCells,
+  nameFact,
   omitScope,
   PRICE_REGION,
+  REGION_ORDER,
   splitCells,
   toSettings
 } from "./cells.js";
 import {followValueNames, NOTEBOOK_CELL} from "./notebook-cells.js";
 import {followRegions, type Rename, renameRegion} from "./regions.js";
-import {applyOption, getSelected, listLockedCells, type Sheet, type SheetContext, updateOption} from "./sheet.js";
+import {
+  applyOption,
+  getSelected,
+  isHeld,
+  listLockedCells,
+  type Sheet,
+  type SheetContext,
+  updateOption
+} from "./sheet.js";
 
 export interface EditKind {
   /** Whether the edit is for the selected option alone. A lock, an approval and kept hubs always are. */
@@ -41,13 +52,19 @@ export function editSheet(start: Sheet, after: ScenarioInput, context: SheetCont
 
   // Whatever an edit of the option's own fleet drops or adds still holds for the shared fleet.
   const locked = after.lockHardware && !before.lockHardware ? listLockedCells(after) : [];
-  const isAllOwn = kind.isOwn || locked.length > 0 || ("fleet" in option.changes && isChanged("fleet"));
+  const isAllOwn = kind.isOwn || ("fleet" in option.changes && isChanged("fleet"));
   // A lock that has moved to another place left its pools with that place, where another locked option can hold them.
   const unlocked = before.lockHardware && !after.lockHardware ? listLockedCells(after).map(omitScope) : [];
   const isResult = (id: string) =>
+    (locked.length > 0 && !nameFact(id)) ||
     unlocked.includes(id) ||
     (id === "approval" && Boolean(after.approved)) ||
     (id === "layout" && Boolean(after.keptPlacement?.length) && !isSameData(before.keptPlacement, after.keptPlacement));
+  const isRedesign = (id: string) =>
+    isHeld(option) && !isChanged("fleet") && ["layout", "place", REGION_ORDER].includes(id);
+
+  // A comparison of clouds starts on equal terms.
+  const isCarried = (id: string) => cloudOnlyIds.includes(id) && resolvePriceBookId(after) !== "onprem";
 
   const shared = {...sheet.shared};
   const changes = {...option.changes};
@@ -59,13 +76,13 @@ export function editSheet(start: Sheet, after: ScenarioInput, context: SheetCont
     if (scoped !== addScope(id, before)) {
       // The plan has moved. The old place keeps its value, and a new one starts with what can move.
       const isUsed = sheet.options.some((other) => addScope(id, applyOption(sheet, other).input) === scoped);
-      const carried = id === "pools" ? omitNamedSizes(after.pools) : isChanged(id) && next[id];
+      const carried = id === "pools" ? omitNamedSizes(after.pools) : (isChanged(id) || isCarried(id)) && next[id];
       if (carried && !isUsed && !(scoped in shared)) shared[scoped] = carried;
     } else if (isChanged(id) || locked.includes(scoped)) {
-      const isOwn = !isCommon(id) && (isAllOwn || scoped in changes || isResult(id));
+      const isOwn = !isCommon(id) && (isAllOwn || scoped in changes || isResult(id) || isRedesign(id));
       (isOwn ? changes : shared)[scoped] = id === "place" && isOwn ? pinPlace(after, context) : (next[id] ?? null);
       // The failure to survive is also a requirement, which the other options then meet or miss.
-      if (id === "survive" && !isAllOwn) shared.survive = next.survive ?? null;
+      if (id === "survive" && !isAllOwn && !locked.length) shared.survive = next.survive ?? null;
     }
   }
   return followRegions(converted, sheet, updateOption({...sheet, shared}, option.id, {changes}), context);

@@ -52,15 +52,17 @@ function keepIfNew(sheet: Sheet, added: Sheet, context: SheetContext): Addition 
  * Adds a variant of an option, such as another layout or a cloud. The selection stays.
  *
  * @param after the plan of the option with the ID `from`, with the changes that make it the new option
+ * @param changes the cells that the new option starts with
  */
 export function addVariant(
   sheet: Sheet,
   from: number,
   after: ScenarioInput,
   context: SheetContext,
-  name = ""
+  name = "",
+  changes = (findOption(sheet, from) as SheetOption).changes
 ): Addition {
-  const copy = {...(findOption(sheet, from) as SheetOption), id: getNextId(sheet), name};
+  const copy = {id: getNextId(sheet), name, changes};
   const edited = editSheet({...sheet, options: [...sheet.options, copy], selected: copy.id}, after, context, {
     isOwn: true
   });

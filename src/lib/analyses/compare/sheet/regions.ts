@@ -4,11 +4,10 @@ import type {ScenarioInput} from "../../../inputs/scenario/fields.js";
 import {followRegionList, listRegionNames} from "../../../inputs/scenario/region-references.js";
 import {keepPlaces} from "../../../inputs/scenario/rename-regions.js";
 import {completeScenario} from "../../../inputs/scenario/scenario.js";
-import {endsSharing} from "../../../inputs/scenario/shared-failover.js";
 import {withNearestPriceRegion} from "../../designs/candidates/providers.js";
 import {addScope, type Cells, omitScope, PRICE_REGION, REGION_ORDER, splitCells, toSettings} from "./cells.js";
 import {NOTEBOOK_CELL} from "./notebook-cells.js";
-import {applyOption, getSelected, type Sheet, type SheetContext, type SheetOption} from "./sheet.js";
+import {applyOption, getSelected, type Sheet, type SheetContext} from "./sheet.js";
 
 export type Rename = readonly [from: string, to: string];
 
@@ -42,7 +41,7 @@ export function renameRegion(sheet: Sheet, [from, to]: Rename): Sheet {
 }
 
 /**
- * Gives new regions their prices in each cloud, and ends the shared failover of options whose regions have changed.
+ * Gives new regions their prices in each cloud.
  *
  * @param renamed the sheet before the edit, with any new names
  */
@@ -69,17 +68,7 @@ export function followRegions(start: Sheet, renamed: Sheet, edited: Sheet, conte
     for (const {name, priceRegion} of regions ?? [])
       if (priceRegion && added.includes(name)) shared[addScope(PRICE_REGION + name, input)] = priceRegion;
   }
-
-  const followed = {...edited, shared};
-  const options = edited.options.map((option, index): SheetOption => {
-    const isOwnSharing = option.id !== edited.selected && option.changes.layout && !isRename;
-    const old = applyOption(renamed, renamed.options[index]).input;
-    if (!isOwnSharing || !endsSharing(old, applyOption(followed, option).input)) return option;
-
-    const {placement: _, ...layout} = toSettings("layout", option.changes.layout);
-    return {...option, changes: {...option.changes, layout}};
-  });
-  return {...followed, options};
+  return {...edited, shared};
 }
 
 /** Returns a plan's regions with the nearest region of the cloud that it was moved to. */

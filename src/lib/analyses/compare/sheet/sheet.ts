@@ -3,6 +3,7 @@
 import {memoize} from "../../../common/engine/memoize.js";
 import type {PriceBook} from "../../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
+import type {FieldKey} from "../../../inputs/scenario/fields.js";
 import {type Scenario, type ScenarioInput, scenarioFields} from "../../../inputs/scenario/fields.js";
 import {findConflictBetweenScenarioFields, omitFieldsWithNoEffect} from "../../../inputs/scenario/scenario.js";
 import {addScope, type Cells, filterCells, isSameCell, joinCells, nameFact, toCells, toSettings} from "./cells.js";
@@ -23,6 +24,8 @@ export interface Sheet {
   readonly selected: number;
   /** The ID of the option that the baseline was taken from. Reset returns to it, and so overwrites no other. */
   readonly baseline: number;
+  /** The layouts and places that the user removed. They are no longer suggested. */
+  readonly removed?: readonly string[];
 }
 
 export interface SheetContext {
@@ -68,6 +71,26 @@ const apply = memoize((shared: Cells, changes: Cells): AppliedOption => {
 /** Returns the plan that an option makes of the shared one. */
 export const applyOption = (sheet: Sheet, option = getSelected(sheet)): AppliedOption =>
   apply(sheet.shared, option.changes);
+
+/** Returns whether the user added, named or approved an option. Such an option keeps its architecture. */
+export const isHeld = ({id, name, changes}: SheetOption): boolean => id > 0 || Boolean(name || changes.approval);
+
+/** Returns whether an option has its approval from the earlier option that it was made from. */
+export const hasCopiedApproval = ({options}: Sheet, {id, changes}: SheetOption): boolean =>
+  options.some((other) => other.id < id && isSameCell("approval", other.changes, changes));
+
+/** The requirements that the model meets by adding hubs. */
+const hubRequirements = ["residency", "remoteManagement"] as const;
+
+/** Lists the shared requirements that an option does without, because they would change its hubs. */
+export const listUnmet = ({shared}: Sheet, {changes}: SheetOption): FieldKey[] =>
+  hubRequirements.filter((id) => shared[id] != null && id in changes && !isSameCell(id, changes, shared));
+
+/** Says which shared requirements an option does without, in phrases such as "Does not meet data residency". */
+export const describeUnmet = (sheet: Sheet, option = getSelected(sheet)): string[] =>
+  listUnmet(sheet, option).map((id) =>
+    id === "residency" ? "Does not meet data residency" : "Manages clusters from another region, which you ruled out"
+  );
 
 const failuresBySize = ["none", "management-cluster", "region"];
 

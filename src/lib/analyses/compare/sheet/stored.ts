@@ -8,8 +8,20 @@ import {MAX_SAVED_NAME_LENGTH} from "../../../inputs/scenario/file-kinds.js";
 import {applyLegacyDefaults, CURRENT_DEFAULTS_VERSION} from "../../../inputs/scenario/legacy-defaults.js";
 import {findOverrideProblem} from "../../../inputs/scenario/overrides/validate.js";
 import {validateFieldValue} from "../../../inputs/scenario/parse.js";
+import {resolvePriceBookId} from "../../../inputs/scenario/scenario.js";
 import {MAX_OPTIONS} from "../comparison.js";
-import {type Cells, listChangedCells, omitScope, PRICE_REGION, REGION_ORDER, toCells, toSettings} from "./cells.js";
+import {
+  type Cells,
+  cloudOnlyIds,
+  filterCells,
+  listChangedCells,
+  omitScope,
+  PRICE_REGION,
+  REGION_ORDER,
+  splitCells,
+  toCells,
+  toSettings
+} from "./cells.js";
 import {assignPlan, editSheet} from "./edit.js";
 import {isValidNotebookCell, migrateMonthlyCosts, NOTEBOOK_CELL} from "./notebook-cells.js";
 import {identifyPlan} from "./options.js";
@@ -63,13 +75,40 @@ export function parseSheet(text: string, input: ScenarioInput, context: SheetCon
     shared: {...toCells(input), ...validate(stored.hidden)},
     options: stored.options.map(({id, name, changes}) => ({id, name, changes: validate(changes)})),
     selected: stored.selected,
-    baseline: stored.baseline
+    baseline: stored.baseline,
+    ...(Array.isArray(stored.removed) && {removed: stored.removed.filter((key) => typeof key === "string")})
   };
 
-  const sheet = stored.version < CURRENT_DEFAULTS_VERSION ? keepDefaults(read, stored.version, context) : read;
+  const scoped = scopeCloudServices(read, stored.version < FIRST_SCOPED_VERSION ? input : {});
+  const sheet = stored.version < CURRENT_DEFAULTS_VERSION ? keepDefaults(scoped, stored.version, context) : scoped;
   const {input: selected, problem} = applyOption(sheet);
   const isIntact = !problem && identifyPlan(selected, context) === identifyPlan(input, context);
   return {sheet: isIntact ? sheet : assignPlan(sheet, input, context), problems};
+}
+
+/** Sheets up to 1.0.0 have one cell per cloud service for all places. */
+const FIRST_SCOPED_VERSION = 21;
+
+/**
+ * Gives a cloud service that was stored for all places to each cloud of the sheet. On premises, it was a fault.
+ *
+ * @param shown the selected plan, if its services were those of every option
+ */
+function scopeCloudServices(sheet: Sheet, shown: ScenarioInput): Sheet {
+  const getBook = (option: SheetOption) => resolvePriceBookId(applyOption(sheet, option).input);
+  function scope(cells: Cells, books: readonly string[]): Cells {
+    const services = Object.entries(cells).filter(([id]) => cloudOnlyIds.includes(id));
+    const scoped = services.flatMap(([id, value]) => books.map((book) => [`${id}|${book}`, value]));
+    return {...filterCells(cells, (id) => !cloudOnlyIds.includes(id)), ...Object.fromEntries(scoped)};
+  }
+
+  const clouds = sheet.options.map(getBook).filter((book) => book !== "onprem");
+  const services = filterCells(splitCells(shown), (id) => cloudOnlyIds.includes(id));
+  return {
+    ...sheet,
+    shared: scope({...services, ...sheet.shared}, clouds),
+    options: sheet.options.map((option) => ({...option, changes: scope(option.changes, [getBook(option)])}))
+  };
 }
 
 /** Gives each option the defaults that it was saved with. */

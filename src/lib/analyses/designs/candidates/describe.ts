@@ -11,8 +11,8 @@ import {formatFleetProviders, isHybridFleet, usesHybridHub} from "../../../input
 import {getCostBreakdownEntryLabel} from "../../../model/cost/pricing.js";
 import {roundPreservingTotal} from "../../../model/cost/rounding.js";
 import {listHubNames} from "../../../model/placement/hubs.js";
+import type {ManagementClusterLayoutId} from "../../../model/placement/placement.js";
 import type {Plan, TraceablePlan} from "../../../model/plan/plan.js";
-import type {EvaluatedManagementLayout} from "./layouts.js";
 
 /** The name and description that users see for a management cluster layout. */
 export interface LayoutNameAndDescription {
@@ -78,7 +78,7 @@ export interface LayoutCostRow {
  * the costs that are the same in all layouts.
  */
 export function buildLayoutCostTable(
-  options: readonly Pick<EvaluatedManagementLayout, "id" | "plan">[],
+  options: readonly {readonly id: ManagementClusterLayoutId; readonly plan: Plan}[],
   catalog: Catalog
 ): LayoutCostRow[] {
   const breakdowns = options.map(({id, plan}) => ({id, parts: evaluateAsNumbers(() => breakDownCost(plan, catalog))}));

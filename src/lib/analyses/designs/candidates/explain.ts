@@ -11,7 +11,7 @@ import {breakDownCost} from "./describe.js";
 import {
   comparedManagementLayoutIds,
   computeLayoutBlastRadiusAndLatency,
-  type EvaluatedManagementLayout,
+  type LayoutInput,
   planWithManagementLayout
 } from "./layouts.js";
 
@@ -47,7 +47,7 @@ export function explainPlanValueInAnyLayout(bomPlan: BomPlan, catalog: Catalog, 
  * @throws Error if the path does not lead to a number
  */
 export function explainLayoutComparisonValue(
-  option: Pick<EvaluatedManagementLayout, "input">,
+  option: Pick<LayoutInput, "input">,
   path: string,
   catalog: Catalog
 ): Explanation {

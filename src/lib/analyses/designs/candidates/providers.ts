@@ -121,6 +121,8 @@ function listPriceBooks(scenario: Scenario, books: readonly PriceBook[], catalog
     const move = book.id !== scenario.priceBook && {
       priceBook: book.id,
       ...(scenario.ownBook && {ownBook: ""}),
+      // Only a cloud has a managed service, so the metrics need their own tier.
+      ...(scenario.managedMetrics && book.id === "onprem" && {managedMetrics: false, centraliseMetrics: true}),
       ...(regions.some((region, index) => region !== scenario.regions[index]) && {regions})
     };
     const toPlace = (name: string, changes: ScenarioInput): Place => {

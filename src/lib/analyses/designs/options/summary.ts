@@ -10,7 +10,7 @@ import {formatForecastDate} from "../../../model/base/forecast-dates.js";
 import {getMaxRttMs} from "../../../model/base/round-trips.js";
 import type {MonthlyFleetSize} from "../../../model/fleet/projection.js";
 import {describeHistoryLoss} from "../../../notices/metrics-history.js";
-import {hasRequirements} from "../assessment/requirements.js";
+import {hasRequirements, isBudget} from "../assessment/requirements.js";
 import type {Fleet} from "../candidates/settings.js";
 import {type Advice, getCurrentOption, type Option} from "./rows.js";
 
@@ -53,7 +53,9 @@ export function summarizeAdvice(rows: readonly Option[], advice: Fixes, fleet: F
   const best = rows.find(({isBest}) => isBest);
   if (!best) {
     const [fix] = advice.budgetFixes;
-    if (fix) return text("budget", {change: lowerFirst(fix.label)});
+    const {misses} = getCurrentOption(rows).offer.design;
+    const design = misses.some(({requirement}) => !isBudget(requirement)) && fix?.design;
+    if (fix) return text("budget", {change: lowerFirst(fix.label), design});
     if (rows.every(({offer}) => offer.design.fault)) return text("unusable");
     return text(rows.some(({meetsRequirements}) => meetsRequirements) ? "drawbacks" : "none");
   }

@@ -154,7 +154,16 @@ const currencyForm: SettingFormDefinition = {
     }
     const {min, max} = scenarioFields.currency;
     const requirement = "must be a positive number, such as 0.92";
-    const rate = parseNumberCell(rows, VALUE_CELL, `${label}: Exchange rate`, {min, max, requirement});
+    const subject = `${label}: Exchange rate`;
+
+    // 1,085 is a rate for the euro in Germany, and 1,380 is one for the won in Korea.
+    const [text, whole, rest] = /^([1-9]\d{0,2}),(\d{3})$/.exec(rows[0]?.value?.trim() ?? "") ?? [];
+    if (text)
+      throw new FormError(
+        `${subject} must be written as ${whole}.${rest} or ${whole}${rest} to avoid ambiguity, got "${text}".`,
+        VALUE_CELL
+      );
+    const rate = parseNumberCell(rows, VALUE_CELL, subject, {min, max, requirement, decimal: "."});
     if (rate === undefined)
       throw new FormError(`${label} needs an exchange rate: the value of 1 USD in ${code}.`, VALUE_CELL);
 
