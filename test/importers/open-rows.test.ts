@@ -5,8 +5,9 @@ import type {Account} from "../../src/importers/fleet/account.js";
 import {openFleetList} from "../../src/importers/fleet/read-fleet.js";
 import {type Reading, setCell, setMeaning, setRowCounted} from "../../src/importers/fleet/reading.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
+import {completeScenario} from "../../src/lib/inputs/scenario/scenario.js";
 import {importFleet, tryFlags} from "../support/fleet-lists.js";
-import {operations} from "../support/library.js";
+import {catalog, operations} from "../support/library.js";
 
 const lines = (text: string) => text.replaceAll("|", "\n");
 const read = (text: string, edits: Reading = {}, scenario: ScenarioInput = {}): Account =>
@@ -115,7 +116,8 @@ describe("a provider that is not listed", () => {
   test.each([objects, "Cluster,Provider,Nodes|a,KubeVirt,8", "Cluster,Provider,Site,Nodes|a,KubeVirt,Oslo,8"])(
     "is the generic one in %s",
     async (text) => {
-      expect((await importFleet(lines(text))).input?.provider).toBe("other");
+      const {input = {}} = await importFleet(lines(text));
+      expect(completeScenario(input, catalog).provider).toBe("other");
     }
   );
 });
