@@ -32,8 +32,8 @@ export function changeScenario(changes: ScenarioChanges, message = "", choice?: 
 }
 
 /** Applies an offer as a what-if, even if it changes the existing hardware, which is otherwise setup. */
-export function applyOffer(changes: ScenarioInput, message: string): void {
-  if (page) useOffer(page.store, changes, message);
+export function applyOffer(changes: ScenarioInput, label: string): void {
+  if (page) useOffer(page.store, changes, label);
 }
 
 /** Replaces the whole scenario, and makes it the baseline. */

@@ -138,7 +138,7 @@ describe("an approved plan with a commitment in each region", () => {
   test.each([TODAY, "2027-02-03"])("on %s, is not ranked against an option from before the approval", (today) => {
     const sheet = compare(today);
     expect(judgeSelection(sheet)).toBeUndefined();
-    expect(sheet.columns.map((column) => listColumnLabels(column, sheet))).toEqual([["Approved"], ["Before approval"]]);
+    expect(sheet.columns.map((column) => listColumnLabels(column, sheet))).toEqual([["Approved"], ["Not approved"]]);
   });
 
   test("names a new region instead of a capacity of two clusters", () => {

@@ -13,7 +13,9 @@ export const describeArchitecture = memoize((given: ScenarioInput) => {
   const {survive, failoverReserve, placement, priceBook, hosts, bareMetal, regionProviders} = scenario;
   return {
     hubs: management.regions.flatMap(({name, managementClusters}) => (managementClusters ? name : [])).sort(),
-    failover: [survive, failoverReserve, placement].join(),
+    failover: [survive, failoverReserve].join(),
+    // Fewer than three regions have nothing to share.
+    isShared: scenario.regions.length > 2 ? placement === "balanced" : undefined,
     place: regionProviders.length ? "hybrid" : priceBook === "onprem" ? `${hosts} ${bareMetal}` : priceBook,
     isPriced: !cost?.unpriced.length
   };
@@ -40,7 +42,10 @@ export function listRedesigns(before: Sheet, after: Sheet, except?: number): str
     // The regions' providers are part of the fleet, and decide the places and the hubs of a hybrid one.
     const isOtherFleet = (a.place === "hybrid") !== (b.place === "hybrid");
     const isSame =
-      (isOtherFleet || (keepsHubs && a.place === b.place)) && a.failover === b.failover && (b.isPriced || !a.isPriced);
+      (isOtherFleet || (keepsHubs && a.place === b.place)) &&
+      a.failover === b.failover &&
+      (a.isShared ?? b.isShared) === (b.isShared ?? a.isShared) &&
+      (b.isPriced || !a.isPriced);
     return isSame ? [] : `${option.id}: ${JSON.stringify(a)} became ${JSON.stringify(b)}`;
   });
 }

@@ -93,6 +93,19 @@ describe("a named option", () => {
     expect(describeArchitecture(store.value).hubs).toEqual(["Dallas", "Sydney"]);
   });
 
+  test("follows a region that is renamed while the fleet grows", () => {
+    const store = createStore({layout: "regional"});
+    store.answer({...renameRegion("Frankfurt", "Site A", completeScenario(store.value, catalog)), clusters: 200});
+    expect(listHubs(store)[0]).toEqual(["Site A"]);
+  });
+
+  test("keeps its shared failover when the requirement is lowered", () => {
+    const store = createStore(sharedFailover);
+    store.set({survive: undefined});
+    expect(listPlans(store)[1]).toMatchObject(sharedFailover);
+    expect(store.value.survive).toBeUndefined();
+  });
+
   test("keeps its shared failover when a round trip is entered", () => {
     for (const selected of [0, 1]) {
       const store = createStore(sharedFailover);

@@ -1,10 +1,10 @@
 import {describe, expect, test, vi} from "vitest";
 import {loadSheet, type PageColumn} from "../../src/components/sheet/columns.js";
 import {listLayoutColumns} from "../../src/components/sheet/layout-columns.js";
-import {deleteOption, getSheet, useVariant} from "../../src/components/state/options.js";
+import {deleteOption, getSheet, requireSurvival, useVariant} from "../../src/components/state/options.js";
 import {ScenarioStore} from "../../src/components/state/store.js";
 import {buildDecisionMemo} from "../../src/lib/analyses/compare/memo.js";
-import {findUnsurvived} from "../../src/lib/analyses/compare/sheet/sheet.js";
+import {findUnsurvived, updateOption} from "../../src/lib/analyses/compare/sheet/sheet.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {catalog} from "../support/library.js";
 import {at, forecast, today} from "./plans.js";
@@ -73,6 +73,15 @@ describe("using failover instead of a zone reserve", () => {
 
     expect(store.value.survive).toBe("region");
     expect((await load(store)).map(summarize)).toEqual(before.map(summarize));
+  }, 30_000);
+
+  test("recommends a column that meets a requirement which the named option misses", async () => {
+    const store = new ScenarioStore(catalog, {...plan, survive: "none", residency: []});
+    store.setSheet(updateOption(getSheet(store), 0, {name: "Ours"}));
+    requireSurvival(store, "region");
+    expect((await load(store)).filter(({isRecommended}) => isRecommended)).toMatchObject([
+      {unsurvived: "", isSelected: false}
+    ]);
   }, 30_000);
 
   test("does not suggest a layout that the user removed", async () => {

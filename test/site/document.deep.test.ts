@@ -195,7 +195,7 @@ test("approving an option keeps the one that it was compared with", async () => 
   await page.getByRole("link", {name: /^Approved on/}).waitFor();
   await goTo(page, "Decision memo");
   expect(await readOptions(page)).toMatchObject([
-    {name: "Single", heading: expect.stringContaining("Before approval")},
+    {name: "Single", heading: expect.stringContaining("Not approved")},
     {name: "Larger", heading: expect.stringContaining("Approved"), isSelected: true}
   ]);
   expect(problems).toEqual([]);

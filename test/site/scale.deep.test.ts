@@ -86,16 +86,16 @@ describe("the Scale map page", () => {
 
   // 100 clusters that grow 20% a year are 173 after three years, 249 after five and 299 after six.
   test.each([
-    [150, "at 144 clusters, in January 2029"],
-    [270, "at 271 clusters, in 2032"],
-    [1_000, "at 1,001 clusters, not within 10 years"]
+    [150, "144 clusters, in January 2029"],
+    [270, "271 clusters, in 2032"],
+    [1_000, "1,001 clusters, not within 10 years"]
   ])("marks the next management cluster with a cap of %d clusters", async (cap, when) => {
     const {page} = await visit(
       `pages/scale?clusters=100&machines=500&growthPercent=20&scaleOutAt=${cap}&sizedFor=today`
     );
     await waitUntilStable(page);
     const lines = await page.locator(".map-tag").first().locator("text").allTextContents();
-    expect(lines.join(" ")).toBe(`Next management cluster ${when}`);
+    expect(lines.join(" ")).toBe(`Next management cluster as it grows to ${when}`);
   });
 
   test("gives the exact plan on both sides of a boundary, on hover and on click", async () => {

@@ -20,7 +20,7 @@ export function createApplyButton(
     if (!isCurrentScenario(searched)) return;
     // The button is about to be replaced, so its section takes the keyboard focus.
     button.closest<HTMLElement>(":is(section, details)[tabindex]")?.focus({preventScroll: true});
-    applyOffer(changes, `Applied: ${name}.`);
+    applyOffer(changes, name);
   };
   const button = createButton(text, apply, className);
   // Another layout would keep the locked pools and servers, which were sized for this one.

@@ -43,7 +43,7 @@ export function renderLayoutsLeadParagraph({live, options, sheet}: LayoutsState)
     "",
     problem && el("span", "warning", `${problem} `),
     text && sheet && dimElementWhenStale(el("span", "", text), sheet.input === live.input),
-    renderRecommendation(options)
+    renderRecommendation(options, sheet)
   );
 }
 
@@ -67,7 +67,16 @@ export function renderLayoutNotes(
 }
 
 /** Names the recommended layout with its price. Returns "" if that is the plan on screen. */
-export function renderRecommendation(options: OptionsResult): HTMLElement | string {
-  const text = options?.value.advice?.recommendation;
-  return text ? dimElementWhenStale(el("span", "recommendation", text), isCurrentScenario(options.input)) : "";
+export function renderRecommendation(options: OptionsResult, sheet?: SheetState): HTMLElement | string {
+  const advice = options?.value.advice;
+  const best = options?.value.rows.find(({isBest}) => isBest);
+  // The user may have named that layout, and only the sheet knows the one that meets its requirements.
+  const name = sheet?.columns.find(({isRecommended, isSelected}) => isRecommended && !isSelected)?.name;
+  const text =
+    name && advice && !best
+      ? `Headroom recommends “${name}”.`
+      : advice?.recommendation.replace(`“${best?.name}”`, (own) => (name ? `“${name}”` : own));
+  return text && options
+    ? dimElementWhenStale(el("span", "recommendation", text), isCurrentScenario(options.input))
+    : "";
 }

@@ -15,10 +15,12 @@ import {completeScenario, resolvePriceBookId} from "../../lib/inputs/scenario/sc
 import {createDialog, showDialog} from "../dialog.js";
 import {createButton, el} from "../dom.js";
 import {getWhatYouHaveUrl} from "../orders/link.js";
+import {loadLocator} from "../places.js";
 import {listChangedKeys} from "../state/kept-values.js";
 import {loadPricesAndComputePlan, openOtherPlan, type PlanRenderContext} from "../state/live-plan.js";
 import {ScenarioStore} from "../state/store.js";
 import {createFleetQuestions} from "./fleet-questions.js";
+import {describeSharedEffect} from "./follow-options.js";
 import {findExample} from "./own-plan.js";
 import {formatPlanLine} from "./plan-line.js";
 
@@ -104,6 +106,16 @@ export function openFleetDialog(page: ScenarioStore, list?: File): void {
   // The page's shortcuts, such as Undo, would change the plan behind the dialog.
   dialog.addEventListener("keydown", (event) => event.stopPropagation());
   answers.on("change", show);
+  // The page reports a gazetteer that cannot be loaded.
+  answers.on(
+    "settle",
+    () =>
+      answers.needsLocator &&
+      loadLocator(catalog).then(
+        (locator) => answers.useLocator(locator),
+        () => {}
+      )
+  );
   show();
 
   showDialog(dialog);
@@ -120,8 +132,10 @@ function updatePlan(page: ScenarioStore, before: ScenarioInput, after: ScenarioI
   // The counts, the rows and the regions are valid only together, and the dialog showed them all.
   const isNewFleet = !isSameCell("fleet", toCells(before), toCells(after));
   const fleet = isNewFleet && Object.fromEntries(fleetKeys.map((key) => [key, after[key]]));
+  const {sheet} = page;
   const problem = page.answer({...changes, ...fleet}, undefined, "Updated your plan.");
-  if (problem) page.notify(problem);
+  const effect = sheet && page.sheet && describeSharedEffect(sheet, page.sheet);
+  if (problem || effect) page.notify(problem || `Updated your plan. ${effect}`, !problem);
 }
 
 /** Renders a button for each preset. The user's own plan stays as the baseline, and keeps its prices and provider. */

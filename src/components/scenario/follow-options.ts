@@ -1,8 +1,10 @@
 // Keeps the options working while the plan is edited, and tells the user which of them an edit applies to.
 
-import {listChangedCells, toCells} from "../../lib/analyses/compare/sheet/cells.js";
+import {isSameCell, listChangedCells, toCells} from "../../lib/analyses/compare/sheet/cells.js";
 import {confineEdits, listSharedEdits} from "../../lib/analyses/compare/sheet/edit.js";
+import type {SheetOption} from "../../lib/analyses/compare/sheet/sheet.js";
 import {applyOption, findOption, getSelected, type Sheet} from "../../lib/analyses/compare/sheet/sheet.js";
+import {formatList, upperFirst} from "../../lib/common/text/format.js";
 import type {PriceBook, PriceBookId} from "../../lib/inputs/catalog/price-books.js";
 import {resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
 import type {ScenarioStore} from "../state/store.js";
@@ -33,6 +35,13 @@ export function followOptions(store: ScenarioStore, fetchPriceBook: (id: PriceBo
       return;
     }
 
+    const effect = describeSharedEffect(previous, sheet);
+    if (effect) {
+      run = undefined;
+      store.notify(`${message} ${effect}`.trim(), true);
+      return;
+    }
+
     // A text box applies its value again when it is left.
     const own = listChangedCells(getSelected(previous).changes, getSelected(sheet).changes);
     const isRepeat = !own.length && !listChangedCells(previous.shared, sheet.shared).length;
@@ -54,4 +63,15 @@ export function followOptions(store: ScenarioStore, fetchPriceBook: (id: PriceBo
       store.notify(say(scope), true, {label: "Only this option", accept});
     } else if (reached.length === 1 && (run || own.length)) store.notify(say("this option only"), true);
   });
+}
+
+/** Says what an edit of the fleet did to the other options, if the plan on screen does not show it. It can be "". */
+export function describeSharedEffect(before: Sheet, after: Sheet): string {
+  const applied = ({id}: SheetOption) => findOption(before, id) && !applyOption(before, findOption(before, id)).problem;
+  const broken = after.options.filter((option) => applied(option) && applyOption(after, option).problem);
+  const names = formatList(broken.map(({name}) => name || "another option"));
+  if (broken.length) return `${upperFirst(names)} no longer ${broken.length > 1 ? "apply" : "applies"} to this fleet.`;
+
+  const isMoved = after.options.length > 1 && !isSameCell("provider", before.shared, after.shared);
+  return isMoved ? "The workload clusters' provider is the same in every option, so all prices can change." : "";
 }

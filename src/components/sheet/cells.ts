@@ -75,7 +75,7 @@ export const renderReplicaButton = ({changes}: Pick<Offer, "changes">): HTMLElem
     "small",
     "",
     createLink("Add the replica", "Add the replica of the metrics bucket", () =>
-      applyOffer(changes, "Applied: metrics bucket replica.")
+      applyOffer(changes, "metrics bucket replica")
     )
   );
 

@@ -51,7 +51,9 @@ export function chooseFailedRegion(name: string): void {
 
 function getFailedRegion({value}: ScenarioStore): string {
   const names = listRegionNames(value);
-  return names.includes(chosenRegion) ? chosenRegion : (names[0] ?? "");
+  // It stays when an option moves its home, or every other column would seem to change.
+  if (!names.includes(chosenRegion)) chosenRegion = names[0] ?? "";
+  return chosenRegion;
 }
 
 /** Lists the document's own options. */

@@ -9,10 +9,13 @@ import {
   findUnsurvived,
   getSelected,
   listOwnFacts,
+  listUnmet,
   type Sheet,
   type SheetOption
 } from "../../lib/analyses/compare/sheet/sheet.js";
 import type {Option, OptionList} from "../../lib/analyses/designs/options/rows.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {listSheetShortfalls} from "../state/judge-options.js";
 import {getSheet} from "../state/options.js";
 import type {ScenarioStore} from "../state/store.js";
 import {type AskOptions, ask, askForOptions} from "../workers/ask.js";
@@ -30,7 +33,7 @@ const levels = ["none", "management-cluster", "region"];
 export async function listLayoutColumns(store: ScenarioStore, channel: string): Promise<ColumnRequest[]> {
   const sheet = getSheet(store);
   const base = findBase(sheet);
-  const isBaseOnScreen = base.id === sheet.selected && findUnsurvived(sheet) !== "zone";
+  const isBaseOnScreen = base.id === sheet.selected && !listSheetShortfalls(sheet).length;
   const [{columns}, own, other] = await Promise.all([
     loadSheet(store, listOptionColumns(store), channel),
     channel === "page" ? askForOptions(store.value) : ask("options", store.value, {args: ["short"], channel}),
@@ -44,7 +47,8 @@ export async function listLayoutColumns(store: ScenarioStore, channel: string): 
 
   // Advice to leave the plan on screen comes first, unless it ignores the required failure. Otherwise, selecting a
   // cloud or a what-if does not move the label.
-  const advised = other && (!own.advice?.recommendation || findUnsurvived(sheet)) ? base : getSelected(sheet);
+  const advised =
+    other && (!own.advice?.recommendation || listSheetShortfalls(sheet).length) ? base : getSelected(sheet);
   const best = (advised === base ? other || own : own).rows.find(({isRecommended}) => isRecommended);
   const recommended =
     best &&
@@ -89,19 +93,21 @@ export async function listLayoutColumns(store: ScenarioStore, channel: string): 
 export const loadLayoutSheet = async (store: ScenarioStore, channel: string): Promise<PageSheet> =>
   loadSheet(store, await listLayoutColumns(store, channel), channel);
 
-/** Resolves to an option's other layouts. Those without failover get a required zone reserve, even if it has none. */
+/** Resolves to an option's other layouts. They are searched under the shared requirements, even if it misses those. */
 export async function askForLayouts(
   sheet: Sheet,
   option: SheetOption,
   options: AskOptions<"options">
 ): Promise<OptionList> {
   const {input} = applyOption(sheet, option);
-  if (findUnsurvived(sheet, option) !== "zone") return ask("options", input, options);
+  const missed = [...(findUnsurvived(sheet, option) ? ["survive"] : []), ...listUnmet(sheet, option)];
+  if (!missed.length) return ask("options", input, options);
 
-  const list = await ask("options", {...input, survive: "zone"}, options);
+  const required: ScenarioInput = Object.fromEntries(missed.map((id) => [id, sheet.shared[id]]));
+  const list = await ask("options", {...input, ...required}, options);
   const rebased = new Map<Option, Option>();
   for (const row of [...list.rows, ...list.defaults])
-    rebased.set(row, {...row, isCurrent: false, changes: {survive: "zone", ...row.changes}});
+    rebased.set(row, {...row, isCurrent: false, changes: {...required, ...row.changes}});
 
   const rebase = (row: Option) => rebased.get(row) as Option;
   return {...list, rows: list.rows.map(rebase), defaults: list.defaults.map(rebase)};
@@ -119,7 +125,8 @@ function findBase(sheet: Sheet): SheetOption {
   );
   const {approved, lockHardware, hubs, managedFrom, keptPlacement} = applyOption(sheet).input;
   const isPlaced = lockHardware || [hubs, managedFrom, keptPlacement].some((names) => names?.length);
-  const isAlike = first && !isPlaced && !findUnsurvived(sheet) && identifyFamily(first) === identifyFamily(selected);
+  const isAlike =
+    first && !isPlaced && !listSheetShortfalls(sheet).length && identifyFamily(first) === identifyFamily(selected);
   return !first || approved || isAlike ? selected : first;
 }
 

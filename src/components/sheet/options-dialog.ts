@@ -161,7 +161,7 @@ function renderWhatIf(store: ScenarioStore, close: () => void): ElementChild {
 async function listLayouts(store: ScenarioStore): Promise<Offer[]> {
   const sheet = getSheet(store);
   // The failure that only the plan on screen is sized for is no requirement.
-  const isRequired = (sheet.shared.survive ?? undefined) === store.value.survive || findUnsurvived(sheet) === "zone";
+  const isRequired = (sheet.shared.survive ?? undefined) === store.value.survive || findUnsurvived(sheet) !== undefined;
   const {rows} = await askForLayouts(sheet, getSelected(sheet), {args: ["all"], channel: CHANNEL, isDisposable: true});
   return rows
     .filter(({isCurrent}) => !isCurrent)

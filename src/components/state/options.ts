@@ -28,13 +28,16 @@ import {
   createSheet,
   findOption,
   findUnsurvived,
+  getSelected,
   isHeld,
   type Sheet,
   selectOption
 } from "../../lib/analyses/compare/sheet/sheet.js";
 import {applyChanges} from "../../lib/analyses/designs/candidates/settings.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
+import {lowerFirst} from "../../lib/common/text/format.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {MAX_SAVED_NAME_LENGTH} from "../../lib/inputs/scenario/file-kinds.js";
 import {omitFieldsWithNoEffect} from "../../lib/inputs/scenario/scenario.js";
 import type {ScenarioStore} from "./store.js";
 
@@ -86,12 +89,12 @@ export function requireSurvival(store: ScenarioStore, survive: NonNullable<Scena
  * Applies an offer as a what-if. While there are options, its choices become another one, and its facts and
  * requirements apply to all.
  */
-export function useOffer(store: ScenarioStore, changes: ScenarioInput, message: string): void {
+export function useOffer(store: ScenarioStore, changes: ScenarioInput, label: string): void {
   const before = store.sheet;
   const after = store.preview(changes);
   const changed = after ? listChangedCells(toCells(store.value), toCells(after)) : [];
   if (!before || !after || !changed.some((id) => isChoice(id) || id === REGION_ORDER)) {
-    store.tryOut(changes, message);
+    store.tryOut(changes, `Applied: ${label}.`);
     return;
   }
 
@@ -102,16 +105,21 @@ export function useOffer(store: ScenarioStore, changes: ScenarioInput, message: 
     ...filterCells(toCells(after), isShared)
   });
   const edited = holdOptions(before, editSheet(before, facts, context), context);
-  const {sheet, option} = addVariant(edited, edited.selected, after, context);
+  const {name: source} = getSelected(edited);
+  const isLayout = changed.some((id) => ["layout", "survive", REGION_ORDER].includes(id));
+  const name = source && !isLayout ? `${source} (${lowerFirst(label)})`.slice(0, MAX_SAVED_NAME_LENGTH) : "";
+  const {sheet, option} = addVariant(edited, edited.selected, after, context, name);
   const selected = selectOption(sheet, option.id);
 
-  // The only offer that drops a required reserve is the one to relax that requirement.
-  const isRelaxed = findUnsurvived(selected) && !findUnsurvived(before);
+  // The only offer with less reserve than is required is the one to relax that requirement.
+  const {survive = "none"} = after;
+  const missed = !findUnsurvived(before) && findUnsurvived(selected);
+  const isRelaxed = missed && (survive === "none" || missed === "region");
   const shared = {...selected.shared, ...(isRelaxed && {survive: toCells(after).survive ?? null})};
   storeAddition(
     store,
     holdOptions(selected, {...selected, shared}, context),
-    `${message} The other options are unchanged.`
+    `Applied: ${label}. You are now using ${sheet === edited ? "the option that has this already" : "a new option"}, and the others are unchanged.`
   );
 }
 

@@ -9,6 +9,7 @@ import type {Rename} from "../../lib/analyses/compare/sheet/regions.js";
 import {renameRegion} from "../../lib/analyses/compare/sheet/regions.js";
 import {applyOption, type Sheet, type SheetContext} from "../../lib/analyses/compare/sheet/sheet.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {listRegionNames} from "../../lib/inputs/scenario/region-references.js";
 import {listRenames} from "../../lib/inputs/scenario/rename-regions.js";
 import {listNewNames} from "./setup.js";
 
@@ -29,8 +30,12 @@ export function fileEdit(before: Plans, edited: ScenarioInput, context: SheetCon
 }
 
 function findRenames(before: ScenarioInput, after: ScenarioInput, {catalog}: SheetContext): Rename[] {
-  const isRename = listNewNames(before, after, catalog).length > 0;
-  return isRename ? listRenames(before, after).map(([from, to]) => [from.name, to.name]) : [];
+  // The rows of an imported list can name other regions. Without rows, a new name in the same place is a rename.
+  const isRename = !after.classes?.length || listNewNames(before, after, catalog).length > 0;
+  const names = listRegionNames(after);
+  return (isRename ? listRenames(before, after) : []).flatMap(([from, to]) =>
+    names.includes(from.name) ? [] : [[from.name, to.name] as const]
+  );
 }
 
 /**

@@ -13,6 +13,7 @@ import {
   type SheetContext
 } from "../../lib/analyses/compare/sheet/sheet.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
+import {isSameData} from "../../lib/common/engine/memoize-by-value.js";
 import type {PriceBook} from "../../lib/inputs/catalog/price-books.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ClusterProfile} from "../../lib/inputs/scenario/field-kinds.js";
@@ -29,6 +30,7 @@ import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
 import {endsSharing, sharesLostRegion} from "../../lib/inputs/scenario/shared-failover.js";
 import {keepPlacement} from "../../lib/model/plan/saved-counts.js";
 import {type CheckedEdit, checkEdit, mergeChanges} from "./edit-rules.js";
+import {listSheetShortfalls} from "./judge-options.js";
 import type {ControlChoice, KeptValues} from "./kept-values.js";
 import {findKeptValues, keepValues} from "./kept-values.js";
 import type {Locator} from "./locator.js";
@@ -375,7 +377,12 @@ export class ScenarioStore {
     const isPlain = next.options.length < 2 && !next.options[0]?.name && !next.removed?.length;
     const sheet = isPlain && !findUnsurvived(next) && !describeUnmet(next).length ? undefined : next;
     this.settle();
-    this.#edit({sheet, baseline, ...(value !== this.value && {value, kept: {}})}, message);
+
+    // Pages follow the plan, so they need a copy if only the way to judge it has changed.
+    const describe = (each: Sheet | undefined) => [listSheetShortfalls(each), each?.removed];
+    const copy = value === this.value && !isSameData(describe(sheet), describe(this.sheet)) && {...value};
+    const plans = copy ? {value: copy, baseline: baseline === value ? copy : baseline} : {baseline};
+    this.#edit({sheet, ...plans, ...(value !== this.value && {value, kept: {}})}, message);
   }
 
   /** Lets the options in other clouds find the prices of a new region. */

@@ -263,7 +263,7 @@ export function listColumnLabels(column: Column, sheet: ComparisonSheet): string
 /** A column that builds on the approved hardware is not the approved design, and an approved design can change its price. */
 function describeApproval(column: Column, currency: Currency): string {
   const {approval} = column.figures ?? {};
-  if (!approval) return "Before approval";
+  if (!approval) return "Not approved";
   if (column.isVariant || !approval.isSameLayout) return "Not approved, but reuses the approved hardware";
 
   const {tco} = approval;

@@ -5,6 +5,7 @@ import {isSameData} from "../../../common/engine/memoize-by-value.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../../inputs/scenario/fields.js";
 import {listRegionNames} from "../../../inputs/scenario/region-references.js";
+import {sharesLostRegion} from "../../../inputs/scenario/shared-failover.js";
 import {listHubNames} from "../../../model/placement/hubs.js";
 import {plan} from "../../../model/plan/plan.js";
 import {
@@ -75,7 +76,10 @@ function isRedesigned(before: Sheet, after: Sheet): boolean {
   const changed = listChangedCells(toCells(old), toCells(next));
   const losesRegion = listRegionNames(old).some((name) => !listRegionNames(next).includes(name));
   const movesHome = changed.includes(REGION_ORDER) && !changed.includes("fleet");
-  return changed.includes("place") || movesHome || (changed.includes("layout") && !losesRegion);
+  // A shared failover ends with the failure that it is for.
+  const isLayoutNamed =
+    changed.includes("layout") && !losesRegion && !(changed.includes("survive") && sharesLostRegion(old));
+  return changed.includes("place") || movesHome || isLayoutNamed;
 }
 
 /** One option on either side of an edit. */
@@ -119,7 +123,7 @@ function holdOption({before, old, after, option}: OptionEdit, context: SheetCont
 
   const {hubs, isMisplaced} = measureHubs(previous, catalog);
   const isInEachRegion = hasHubInEachRegion(previous, hubs);
-  const pinned = {...held, layout: {...toSettings("layout", oldCells.layout), ...(!isInEachRegion && {hubs})}};
+  const pinned = {...held, layout: {...toSettings("layout", oldCells.layout), hubs}};
   if (!isInEachRegion && hubs.some((hub) => !regions.includes(hub))) return pinned;
 
   function keepsHubs(changes: Cells): boolean {
@@ -132,7 +136,11 @@ function holdOption({before, old, after, option}: OptionEdit, context: SheetCont
 
   // The model gives data residency a hub whatever the layout, so the option must do without such a setting.
   const forcing = restore(listChanged(held).filter((id) => isRequest(id) && id !== "regionProviders"));
-  return [held, pinned, {...held, ...forcing}, {...pinned, ...forcing}].find(keepsHubs) ?? held;
+  // Named hubs would also limit the layouts that are suggested beside the option, so their number is tried first.
+  const count = hubs.length > 1 ? {layout: "regional", managementRegions: hubs.length} : {layout: "multi"};
+  const counted = {...held, layout: {...toSettings("layout", oldCells.layout), ...count}};
+  const tried = isInEachRegion ? [held] : [held, counted, pinned];
+  return [...tried, ...tried.map((changes) => ({...changes, ...forcing}))].find(keepsHubs) ?? held;
 }
 
 /** Prices, the user's lines and a name size nothing. */

@@ -10,7 +10,7 @@ import {isHybridFleet} from "../../../inputs/scenario/region-providers.js";
 import {completeScenario} from "../../../inputs/scenario/scenario.js";
 import {filterCells, isChoice, REGION_ORDER} from "./cells.js";
 import {NOTEBOOK_CELL} from "./notebook-cells.js";
-import {applyOption, type Sheet, type SheetOption} from "./sheet.js";
+import {applyOption, hubRequirements, listUnmet, type Sheet, type SheetOption} from "./sheet.js";
 
 /** What an option's name takes from its plan. */
 export interface LayoutTitle {
@@ -24,7 +24,7 @@ const layoutIds = ["layout", "survive", "globalRegion", REGION_ORDER];
 
 /** Returns a key that is equal for options that differ only in their layout. */
 export const identifyFamily = ({changes}: SheetOption): string =>
-  JSON.stringify(filterCells(changes, (id) => !layoutIds.includes(id)));
+  JSON.stringify(filterCells(changes, (id) => ![...layoutIds, ...hubRequirements].includes(id)));
 
 /** Names where a plan's management clusters run, such as "new servers" or "AWS". It is "" for a hybrid fleet. */
 export function namePlace(input: ScenarioInput, catalog: Catalog): string {
@@ -67,7 +67,10 @@ function describeTerms(input: ScenarioInput, catalog: Catalog): string {
 /** Lists an option's choices other than its layout, its place and its approval. */
 export const listOtherChoices = (sheet: Sheet, option: SheetOption, catalog: Catalog): string[] =>
   listOptionChanges(sheet, option, catalog).flatMap(({cell, text}) =>
-    (isChoice(cell) || NOTEBOOK_CELL.test(cell)) && ![...layoutIds, "place", "approval"].includes(cell) ? text : []
+    (isChoice(cell) || NOTEBOOK_CELL.test(cell)) &&
+    ![...layoutIds, ...listUnmet(sheet, option), "place", "approval"].includes(cell)
+      ? text
+      : []
   );
 
 /**

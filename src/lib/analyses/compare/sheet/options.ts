@@ -3,7 +3,7 @@
 import {max, sort} from "d3-array";
 import {isObject} from "../../../common/text/parse.js";
 import type {ScenarioInput} from "../../../inputs/scenario/fields.js";
-import {pickChosenFields} from "../../../inputs/scenario/scenario.js";
+import {completeScenario, pickChosenFields} from "../../../inputs/scenario/scenario.js";
 import {getScenarioKey} from "../scenario-key.js";
 import {addScope, filterCells, isChoice, isCommon, joinCells, listChangedCells, omitScope, toCells} from "./cells.js";
 import {assignPlan, editSheet, pinPlace} from "./edit.js";
@@ -25,7 +25,9 @@ export interface Addition {
 
 /** Returns a key that is equal for the same plan, in whatever order its prices and locations were entered. */
 export function identifyPlan(input: ScenarioInput, {catalog, today}: SheetContext): string {
-  const sorted = Object.entries(input).map(([key, value]) => {
+  // A file has the approval at today's exchange rate, and a sheet has it as it was recorded.
+  const approved = input.approved && completeScenario(input, catalog).approved;
+  const sorted = Object.entries(approved ? {...input, approved} : input).map(([key, value]) => {
     if (key === "regionLocations" || key === "regionProviders") return [key, sort(value as string[])];
     return [
       key,

@@ -1,10 +1,12 @@
 // Defines the comparison sheet: the cells that all options share, and the cells that each option changes.
 
 import {memoize} from "../../../common/engine/memoize.js";
+import {formatList} from "../../../common/text/format.js";
 import type {PriceBook} from "../../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import type {FieldKey} from "../../../inputs/scenario/fields.js";
 import {type Scenario, type ScenarioInput, scenarioFields} from "../../../inputs/scenario/fields.js";
+import {listRegionNames} from "../../../inputs/scenario/region-references.js";
 import {findConflictBetweenScenarioFields, omitFieldsWithNoEffect} from "../../../inputs/scenario/scenario.js";
 import {addScope, type Cells, filterCells, isSameCell, joinCells, nameFact, toCells, toSettings} from "./cells.js";
 
@@ -64,6 +66,9 @@ const apply = memoize((shared: Cells, changes: Cells): AppliedOption => {
   const input = omitFieldsWithNoEffect(joinCells({...shared, ...changes}));
   // A shared rule for a removed region is dropped, as in any plan. The option's own would change what the option is.
   const {hubs = input.hubs ?? [], managedFrom = input.managedFrom ?? []} = toSettings("layout", changes.layout);
+  const gone = hubs.filter((hub) => !listRegionNames(input).includes(hub));
+  if (gone.length) return {input, problem: `The fleet no longer has ${formatList(gone)}, where this option has a hub.`};
+
   const conflict = findConflictBetweenScenarioFields({...input, hubs, managedFrom});
   return {input, problem: conflict ? `${scenarioFields[conflict.field].label} ${conflict.message}.` : ""};
 });
@@ -80,7 +85,7 @@ export const hasCopiedApproval = ({options}: Sheet, {id, changes}: SheetOption):
   options.some((other) => other.id < id && isSameCell("approval", other.changes, changes));
 
 /** The requirements that the model meets by adding hubs. */
-const hubRequirements = ["residency", "remoteManagement"] as const;
+export const hubRequirements = ["residency", "remoteManagement"] as const;
 
 /** Lists the shared requirements that an option does without, because they would change its hubs. */
 export const listUnmet = ({shared}: Sheet, {changes}: SheetOption): FieldKey[] =>
