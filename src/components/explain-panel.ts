@@ -1,6 +1,6 @@
 // Renders the panel that explains how a clicked number was calculated.
 
-import {groups} from "d3-array";
+import {groups, sort} from "d3-array";
 import {html} from "htl";
 import {explainPlanOrBomNumberAtPath} from "../lib/analyses/bom/explain.js";
 import {explainPlanValueInAnyLayout} from "../lib/analyses/designs/candidates/explain.js";
@@ -62,14 +62,13 @@ panel.addEventListener("close", () => {
 
 const PANEL_GAP = 8;
 
-/** Places the explanation panel below the clicked number, or above it if there is more space there. */
-function anchorPanel({left, top, bottom}: DOMRect): void {
-  const isBelow = innerHeight - bottom >= top;
-  const x = Math.max(PANEL_GAP, Math.min(left, document.documentElement.clientWidth - panel.offsetWidth - PANEL_GAP));
+/** Docks the panel on the right. If it would cover the number there, it stands left of that, and beside the rail if it can. */
+function anchorPanel({left, right}: DOMRect): void {
+  const width = panel.offsetWidth + PANEL_GAP;
+  const docked = document.documentElement.clientWidth - width;
+  const start = document.getElementById("observablehq-main")?.getBoundingClientRect().left ?? 0;
+  const x = right + PANEL_GAP <= docked ? docked : Math.max(PANEL_GAP, Math.min(start, left - width));
   panel.style.setProperty("--left", `${x}px`);
-  panel.style.setProperty("--top", isBelow ? `${bottom + PANEL_GAP}px` : "auto");
-  panel.style.setProperty("--bottom", isBelow ? "auto" : `${innerHeight - top + PANEL_GAP}px`);
-  panel.style.setProperty("--space", `${(isBelow ? innerHeight - bottom : top) - 2 * PANEL_GAP}px`);
 }
 
 const KEY_FIGURE_DELAY_MS = 200;
@@ -144,6 +143,8 @@ function renderPaths(explanation: Explanation, path: string): HTMLElement {
 }
 
 const OPEN_LEVELS = 2;
+/** More terms than this start closed, so that they read as one table. */
+const MAX_OPEN_TERMS = 3;
 const MAX_LISTED_PARAMETERS = 6;
 
 /**
@@ -177,18 +178,23 @@ function renderEntry(
   if (onlyTerm?.terms) return renderEntry(onlyTerm, catalog, level, count, parentPath);
 
   const name = place && plan ? namePlace(place, plan.ordered) : place;
-  const locationPrefix = name ? `${name}${count > 1 ? ` and ${count - 1} more` : ""}: ` : "";
-  const head = html`<span>${locationPrefix}${label} <b>${formatExplainedValue(explanation, currency)}</b></span>`;
+  const locationPrefix = name ? `${name}${count > 1 ? ` and ${count - 1} more, each` : ""}: ` : "";
+  const head = html`<span class="term"><span>${locationPrefix}${label}</span> <b>${formatExplainedValue(explanation, currency)}</b></span>`;
   if (!terms)
     return html`<li>${head} ${renderOrigin(explanation, catalog, currency)}${renderEditor(explanation, catalog)}</li>`;
 
   const path = `${parentPath}/${place}:${label}`;
   const isExpanded = expandedEntries.get(path) ?? level < OPEN_LEVELS;
+  const grouped = groupIdenticalTerms(terms);
+  // Terms in one unit are parts of a whole, or candidates for it. Others stay in the order of their formula.
+  const isAlike = new Set(terms.map(({unit}) => unit)).size === 1;
+  const listed = isAlike ? sort(grouped, ([term, times]) => -term.value * times) : grouped;
+  const isLong = grouped.length > MAX_OPEN_TERMS;
   const list = html`<ul></ul>`;
   const renderTerms = () => {
     if (!list.childElementCount)
       list.append(
-        ...groupIdenticalTerms(terms).map(([term, times]) => renderEntry(term, catalog, level + 1, times, path))
+        ...listed.map(([term, times]) => renderEntry(term, catalog, isLong ? OPEN_LEVELS : level + 1, times, path))
       );
   };
   const onToggle = ({target}: Event) => {
@@ -197,11 +203,14 @@ function renderEntry(
   };
   if (isExpanded) renderTerms();
 
-  const formulaLine =
-    formula && formula !== substituted && new Set(terms.map((term) => term.label)).size === terms.length
-      ? html`<span class="formula">${formula}</span>`
-      : "";
-  return html`<li><details open=${isExpanded} ontoggle=${onToggle}><summary>${head}</summary>${formulaLine}<span class="formula">= ${substituted}</span>${list}</details></li>`;
+  // The table shows a plain sum better than its numbers in a row, and a lone term needs no formula.
+  const isSum = /^[\d.,]+(?: \+ [\d.,]+)*$/.test(substituted ?? "");
+  const hasNames = formula && formula !== substituted && new Set(terms.map((term) => term.label)).size === terms.length;
+  const lines = isSum
+    ? [terms.length > 1 && `The sum of ${terms.length} terms`]
+    : [hasNames && formula, `= ${substituted}`];
+  const formulaLine = lines.flatMap((line) => (line ? html`<span class="formula">${line}</span>` : []));
+  return html`<li><details open=${isExpanded} ontoggle=${onToggle}><summary>${head}</summary>${formulaLine}${list}</details></li>`;
 }
 
 function renderEditor(term: Explanation, catalog: Catalog): HTMLElement | string {

@@ -45,6 +45,12 @@ export const sitePages: readonly SitePage[] = [
     question: "Is your existing management cluster healthy and large enough?"
   },
   {
+    path: "pages/guide",
+    menu: "more",
+    title: "NKP guide",
+    question: "Why does this sizing differ from the NKP guide's?"
+  },
+  {
     path: "pages/measurements",
     menu: "more",
     title: "Sources",

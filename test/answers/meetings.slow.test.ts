@@ -137,8 +137,10 @@ describe("an approved plan with a commitment in each region", () => {
 
   test.each([TODAY, "2027-02-03"])("on %s, is not ranked against an option from before the approval", (today) => {
     const sheet = compare(today);
+    // A month later, the TCO covers other months than the approved one.
+    const label = today === TODAY ? "Approved" : expect.stringMatching(/^Approved at /);
     expect(judgeSelection(sheet)).toBeUndefined();
-    expect(sheet.columns.map((column) => listColumnLabels(column, sheet))).toEqual([["Approved"], ["Not approved"]]);
+    expect(sheet.columns.map((column) => listColumnLabels(column, sheet))).toEqual([[label], ["Not approved"]]);
   });
 
   test("names a new region instead of a capacity of two clusters", () => {

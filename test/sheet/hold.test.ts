@@ -5,16 +5,19 @@ import {ScenarioStore} from "../../src/components/state/store.js";
 import {applyOption, describeUnmet, findUnsurvived, updateOption} from "../../src/lib/analyses/compare/sheet/sheet.js";
 import {formatSheet, parseSheet} from "../../src/lib/analyses/compare/sheet/stored.js";
 import {approvePlan} from "../../src/lib/analyses/growth/approve.js";
+import {lockHardware} from "../../src/lib/analyses/hardware/edits.js";
+import {resetHardware} from "../../src/lib/inputs/scenario/chosen-hardware.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {removeRegion, renameRegion} from "../../src/lib/inputs/scenario/forms/region-edits.js";
 import {listRegionNames} from "../../src/lib/inputs/scenario/region-references.js";
 import {completeScenario} from "../../src/lib/inputs/scenario/scenario.js";
+import {planBom} from "../../src/lib/model/plan/bom-plan.js";
 import {isComparable} from "../../src/lib/outputs/sheet/columns.js";
 import {listColumnLabels} from "../../src/lib/outputs/sheet/rows.js";
 import {catalog} from "../support/library.js";
 import {buildSheet} from "../support/sheet.js";
 import {describeArchitecture} from "./architecture.js";
-import {at, books, context, forecast, getKey, today} from "./plans.js";
+import {at, books, context, forecast, getKey, prepare, today} from "./plans.js";
 
 const plan: ScenarioInput = {
   clusters: 150,
@@ -194,4 +197,17 @@ test("Reset keeps a region's new name after the home has moved", () => {
   store.set({globalRegion: "Dallas"});
   store.set(renameRegion("Sydney", "Site C", completeScenario(store.value, catalog)));
   expect(listRegionNames(store.baseline)).toEqual(["Frankfurt", "Dallas", "Site C"]);
+});
+
+test("unlocking a copy of a locked option leaves the original locked, in the cloud that it was moved to", () => {
+  const store = createStore();
+  const {input, catalog: priced} = prepare(store.value);
+  store.set(lockHardware(planBom(input, priced), priced));
+  store.set({provider: "aws", hosts: undefined});
+  useVariant(store, {optionId: 0, changes: {commitment: "3yr"}}, "");
+
+  const before = getKey(listPlans(store)[0] ?? {});
+  store.set(resetHardware(completeScenario(store.value, catalog)));
+  expect(store.value.lockHardware).toBeUndefined();
+  expect(getKey(listPlans(store)[0] ?? {})).toBe(before);
 });

@@ -253,7 +253,7 @@ describe("the BOM on screen", () => {
     const bill = await visit(`pages/bill?${query}`);
     await openPools(bill.page);
     await waitForCurrentResults(bill.page);
-    const grows = readNumbers(await readText(bill.page, ".pool-table"), /Grows at ([\d,]+)/g);
+    const grows = readNumbers(await readText(bill.page, ".pool-table"), /Fits ([\d,]*\d)/g);
     expect([Math.min(...grows)]).toEqual(readNumbers(figures, /Capacity: ([\d,]+)/g));
   });
 

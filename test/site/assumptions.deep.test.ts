@@ -91,12 +91,12 @@ describe("This plan assumes", () => {
     expect(await findRow(page, "chargeback").getByRole("textbox").count()).toBe(4);
   });
 
-  test("shrinks to one line during a what-if, and once everything is confirmed", async () => {
+  test("is hidden during a what-if, and shrinks to one line once everything is confirmed", async () => {
     const {page} = await open("?clusters=25&provider=aws&growthPercent=10&applicationsPerCluster=8");
     const getHeight = async () => (await page.locator(".assumes").boundingBox())?.height;
     await enter(page, "Workload clusters", "30");
-    await expect.poll(getHeight, slow).toBeLessThan(ONE_LINE_CARD_PX);
-    await page.getByRole("button", {name: "Keep these changes"}).click();
+    await page.locator(".assumes").waitFor({state: "hidden"});
+    await page.getByRole("button", {name: "Pin as baseline"}).click();
     await expect.poll(() => listRows(page), slow).toEqual(["discount", "pods"]);
 
     const tco = await readFigure(page, "TCO");

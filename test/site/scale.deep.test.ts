@@ -2,7 +2,7 @@ import {csvParse} from "d3-dsv";
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
 import {downloadText, goTo, readHeadline, visit} from "./browser.js";
-import {getBox, pressEach, waitForPaint, waitUntilStable} from "./rendering.js";
+import {getBox, pressEach, waitUntilStable} from "./rendering.js";
 
 const getMap = (page: Page) => page.getByRole("application", {name: "Scale map"});
 const readoutFigures = (page: Page) => page.locator(".readout button.number").allTextContents();
@@ -147,22 +147,6 @@ describe("the Scale map page", () => {
     await page.locator(".key-figures").waitFor();
     const keyFigures = () => page.locator(".key-figures button.number").allTextContents();
     await expect.poll(keyFigures).toEqual(expect.arrayContaining([vcpu, monthly]));
-    expect(problems).toEqual([]);
-  });
-
-  test("explains the numbers in a scale tier's table row and links to a plan that matches them", async () => {
-    const {page, problems} = await visit("pages/scale.html?clusters=90&provider=aws");
-    const figures = page.locator("[data-plan=large-demand] button");
-    const inTable = await figures.allTextContents();
-
-    await figures.nth(2).click();
-    expect(await page.locator("dialog.explain h2").textContent()).toContain(inTable[2]);
-    await page.keyboard.press("Escape");
-
-    await page.getByRole("button", {name: "Open the calculated Large plan"}).click();
-    await expect.poll(() => page.locator(".scale-tiers th.current b").textContent()).toBe("Large");
-    await waitForPaint(page);
-    expect(inTable).toEqual(expect.arrayContaining(await readoutFigures(page)));
     expect(problems).toEqual([]);
   });
 });

@@ -39,7 +39,6 @@ export function createAssumptionList(panel: HTMLElement, store: ScenarioStore): 
       "text-link screen-only"
     );
   const hint = el("small", "");
-  const keep = createButton("Keep these changes", () => store.setBaseline(store.value), "text-link screen-only");
   const showAll = createExpander("open");
   const showAnswered = createExpander("answered");
   const title = el(
@@ -47,7 +46,7 @@ export function createAssumptionList(panel: HTMLElement, store: ScenarioStore): 
     "section-head",
     el("h2", "", "This plan assumes"),
     hint,
-    el("span", "actions", keep, showAll, showAnswered)
+    el("span", "actions", showAll, showAnswered)
   );
   const rows = el("div", "facts");
   panel.replaceChildren(title, rows);
@@ -73,8 +72,8 @@ export function createAssumptionList(panel: HTMLElement, store: ScenarioStore): 
     panel.style.setProperty("--rows", String(reserved));
     rows.ariaBusy = !isCurrent && reserved > shown.length ? "true" : null;
     const legend = !isWhatIf && open.length > 0 && " The bars show how far it can move the TCO.";
-    hint.replaceChildren(describeList(isWhatIf, open.length), legend || "");
-    keep.hidden = !isWhatIf;
+    hint.replaceChildren(open.length ? "Correct or confirm each value." : "Nothing is left to confirm.", legend || "");
+    panel.classList.toggle("paused", isWhatIf);
     showAll.hidden = isWhatIf || ranges.length <= TOP_FACTS;
     showAnswered.hidden = isWhatIf || !answered.length;
     setText(showAll, expanded.open ? `Show the first ${TOP_FACTS}` : `Show all ${ranges.length}`);
@@ -124,11 +123,6 @@ export function createAssumptionList(panel: HTMLElement, store: ScenarioStore): 
     if (!rows.contains(document.activeElement) && live.input === store.value) render();
   });
   return {show};
-}
-
-function describeList(isWhatIf: boolean, openCount: number): string {
-  if (isWhatIf) return "The list returns when this what-if ends.";
-  return openCount ? "Correct or confirm each value." : "Nothing is left to confirm.";
 }
 
 /** A row that moved between the press and the release of the pointer would lose the click, or shift a slider's page. */

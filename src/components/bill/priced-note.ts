@@ -1,4 +1,4 @@
-// Renders a note of the BOM page that a worker prices, such as the cost of following the NKP scaling guide.
+// Renders a note of the BOM page that a worker prices, such as that on another server model.
 
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {dimElementWhenStale, el} from "../dom.js";

@@ -37,7 +37,7 @@ const groupingNames = {region: "Region", cluster: "Management cluster", kind: "C
 type Grouping = keyof typeof groupingNames;
 
 /** The selected cost grouping. It is module state so that it survives the table's rebuild after a scenario change. */
-let grouping: Grouping = "region";
+let chosen: Grouping | undefined;
 
 /**
  * The heading of each cost column, and the property that holds its amount in a BOM line's cost (`lineField`) and in the
@@ -57,17 +57,19 @@ export function renderCostByBomTierSection(view: CostPagePlansAndForecasts): HTM
 export function renderCostBreakdownWithGroupBy(view: CostPagePlansAndForecasts): HTMLElement {
   const root = el("div", "");
   const select = (next: Grouping) => {
-    grouping = next;
+    chosen = next;
     render();
   };
   const render = () => {
+    // The cost of the only region is the total.
+    const grouping = chosen ?? (view.live.plan.scenario.regions.length > 1 ? "region" : "kind");
     const title = el("h2", "", `Cost by ${grouping === "kind" ? "type" : groupingNames[grouping].toLowerCase()}`);
     const control = createSegmentedControl("Group the cost by", groupingNames, grouping, select);
     root.replaceChildren(
       el("div", "section-head", title, el("span", "actions", control)),
       grouping === "region" ? bomBreakdown(view, "region") : amortizedBreakdown(view.live, grouping),
       grouping === "region" ? renderGlobalTierLegend(view) : "",
-      grouping === "region" ? renderSitePrices(view.live) : ""
+      grouping === "region" || !chosen ? renderSitePrices(view.live) : ""
     );
   };
   render();

@@ -15,6 +15,7 @@ import {describeWorkloadLicenses, nameIncludedLicenses} from "../../lib/notices/
 import {describeAlternative} from "../../lib/outputs/memo.js";
 import {awaitsUpfront, needsForecastForUpfront} from "../bom-table.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
+import {renderGuideLink} from "../guide/link.js";
 import {renderLicenseNote} from "../license-note.js";
 import {isCurrentScenario} from "../page-scenario.js";
 import type {SheetState} from "../sheet/watch.js";
@@ -55,7 +56,7 @@ export function renderMemoSummary(
       warnings,
       el("p", memo.obstacle ? "finding" : "", memo.summary, " ", renderSizedFor(forecast)),
       el("p", "memo-alternative", alternative),
-      memo.guideGap && el("p", "", memo.guideGap)
+      memo.guideGap && el("p", "", memo.guideGap, " ", renderGuideLink())
     ),
     isCurrentScenario(input) && !isPreview
   );

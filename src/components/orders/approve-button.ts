@@ -19,5 +19,6 @@ export function createApproveButton(input: ScenarioInput, className = ""): HTMLB
     store.adopt({...changes, owned: undefined}, "Marked as approved. Save or share the plan to keep the record.");
   }
   const button = createButton("Mark as approved", approve, className);
+  button.title = "Record this order as bought, so that later orders add to it";
   return button;
 }

@@ -71,7 +71,8 @@ export function renderOrderTable({plan, value, currency}: BackgroundCalculationR
     "",
     el("div", "section-head", el("h2", "", TITLE), el("span", "actions", actions)),
     makeFocusableWhenScrollable(box),
-    value.money && el("p", "order-total", renderTco(value.money, currency), el("small", "", renderLicenseNote(plan)))
+    value.money && el("p", "order-total", renderTco(value.money, currency), el("small", "", renderLicenseNote(plan))),
+    el("p", "footnote", "These orders are for the management plane. The workload clusters' own hosts are not included.")
   );
 }
 

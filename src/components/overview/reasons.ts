@@ -5,6 +5,7 @@ import type {OrderVerdict} from "../../lib/analyses/growth/baseline-order.js";
 import {findChangedSettings} from "../../lib/inputs/scenario/describe-changes.js";
 import {createApplyButton} from "../designs/apply-button.js";
 import {dimElementWhenStale, el, type UpdatablePageSection} from "../dom.js";
+import {renderGuideLink} from "../guide/link.js";
 import {whenPageIsIdle} from "../idle.js";
 import {isCurrentScenario, isScenarioSettled, waitUntilScenarioSettles} from "../page-scenario.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
@@ -86,6 +87,7 @@ async function renderReasons(state: ReasonsState): Promise<Reasons> {
     live.currency,
     verdict !== undefined
   ).map(({change, cause}) => el("p", "", el("b", "", `${change}:`), ` ${cause}.`));
+  if (live.plan.scenario.basis !== baseline.plan.scenario.basis) lines[0]?.append(" ", renderGuideLink());
   if (verdict) return {reasons: [renderVerdict(verdict, offer), ...lines], verdict};
 
   lines[0]?.append((await offer) ?? "");

@@ -59,7 +59,7 @@ export function createPoolTable(showsPool?: (row: PoolRow) => boolean): Updatabl
     "p",
     "footnote screen-only",
     !showsPool && "Open a node pool to edit it and see its load. ",
-    "A pool is full at the tick, and 90% of simulations (the P90) stay within the light bar."
+    "Each bar is a pool's load, and its vertical line is the most that the pool may carry. The light part is the load that 90% of simulations stay below (the P90)."
   );
   const element = el(
     "div",
@@ -191,7 +191,10 @@ function renderActions({live: {plan, bomPlan, catalog, input}, simulation}: Pool
   return [
     sizeForP90 && dimElementWhenStale(Object.assign(sizeForP90, {id: "size-for-p90", title: offer.price}), isCurrent),
     !scenario.lockHardware && scenario.pools.length > 0 && createResetButton("Reset all", scenario),
-    Object.assign(lock, {id: "lock-hardware"})
+    Object.assign(lock, {
+      id: "lock-hardware",
+      title: "Locked nodes and servers stay as they are while you try other fleets"
+    })
   ];
 }
 

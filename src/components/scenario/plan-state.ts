@@ -34,6 +34,7 @@ export function createPlanStateCard(store: ScenarioStore, planFleet: () => void)
   const reset = createButton("Reset", () => endWhatIf(() => store.replace(store.baseline, "Reset to the baseline.")));
   reset.ariaLabel = "Reset to baseline";
   const pin = createButton("Pin as baseline", () => endWhatIf(() => store.setBaseline(store.value)));
+  pin.title = "Make this your plan, so that later changes are compared with it";
   const element = el(
     "div",
     {class: "plan-state", tabindex: "-1"},

@@ -4,6 +4,8 @@ import {createCloseButton} from "../dialog.js";
 import {createButton, el} from "../dom.js";
 import type {ScenarioStore} from "../state/store.js";
 
+/** A narrower window has the rail above the page. */
+const RAIL_FROM_PX = 1_100;
 const ANSWER = "h1, .lead, .key-figures, .tier-table";
 
 /** Creates the message box. It moves to the top of the window while it would cover the answer at the bottom. */
@@ -24,8 +26,8 @@ export function createToast(store: ScenarioStore): HTMLElement {
 
   function place(): void {
     if (!element.hasChildNodes()) return;
-    element.classList.remove("at-top");
-    element.classList.toggle("at-top", coversAnswer());
+    element.classList.remove("in-rail");
+    element.classList.toggle("in-rail", innerWidth >= RAIL_FROM_PX && coversAnswer());
   }
 
   store.on("message", (text, canUndo, offer) => {

@@ -108,14 +108,15 @@ export async function loadSheet(
     const description = figures && (request.place ? describeTerms(figures, scenario) : describeLayout(figures, option));
     const unsurvived = findUnsurvived(sheet, option);
     const isFirst = loaded.findIndex((other) => other.option.id === option.id) === index;
+    const name = option.name || request.place || (names[sheet.options.indexOf(option)] ?? "");
     return {
       ...column,
-      name: option.name || request.place || (names[sheet.options.indexOf(option)] ?? ""),
+      name,
       family: identifyFamily(option),
       caption: [
         hasPlaces && !request.place && upperFirst(describePlace(sheet, option, catalog)),
         ...listOtherChoices(sheet, option, catalog),
-        description
+        description && !name.startsWith(description) && description
       ]
         .filter(Boolean)
         .join(". ")

@@ -1,34 +1,10 @@
-// Lists where the model departs from its source documents, and the sizing of the guide that it does not use.
+// Lists where the model departs from its source documents, and a published sizing that it does not use.
 
-import {formatScaleTierName} from "../../lib/common/text/format.js";
 import type {Catalog, ReferenceTables} from "../../lib/inputs/catalog/tables.js";
 import {el} from "../dom.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 import {renderSourceDocumentLinks} from "./source-list.js";
-
-/** A total stated in the NKP scaling guide, compared with the sum of the line items that it should equal. */
-interface GuideTotalComparison {
-  readonly id: string;
-  readonly table: string;
-  readonly quantity: string;
-  readonly printed: string;
-  readonly low: number;
-  readonly high: number;
-  readonly differs: boolean;
-}
-
-const resourceNames: Readonly<Record<string, string>> = {
-  nodes: "Nodes",
-  vcpu: "vCPU",
-  memoryGiB: "RAM (GiB)",
-  storageGB: "Disk (GB)"
-};
-
-const guideTableNames: Readonly<Record<string, string>> = {
-  xl: "XL, per region",
-  "xl-three-regions": "XL, three regions"
-};
 
 export function renderCorrectedSourceClaimsTable({corrections}: ReferenceTables, catalog: Catalog): HTMLElement {
   const rows = corrections.map(({title, stated, used, evidence, sources}) => ({
@@ -47,25 +23,6 @@ function linkRelatedEntries(text: string): HTMLElement {
     .split(/\(see ([a-z0-9-]+)\)/)
     .map((part, index) => (index % 2 ? ["(see the ", el("a", {href: `#${part}`}, "related entry"), ")"] : part));
   return el("span", "", parts);
-}
-
-export function renderNkpGuideTotalMismatchTable(totals: readonly GuideTotalComparison[]): HTMLElement {
-  const rows = totals
-    .filter(({differs}) => differs)
-    .map((total) => ({
-      "Scale tier": guideTableNames[total.table] ?? formatScaleTierName(total.table),
-      Resource: resourceNames[total.quantity],
-      "Stated total": total.printed,
-      "Sum of line items (low)": renderExplainableNumber(total.low, `stated.${total.id}.low`),
-      "Sum of line items (high)": renderExplainableNumber(total.high, `stated.${total.id}.high`)
-    }));
-  return renderTable(
-    "Totals in the NKP guide that do not match its line items. The model uses the sum of the line items, and treats the guide's RAM figures as GiB.",
-    rows,
-    {
-      initialRows: 8
-    }
-  );
 }
 
 /** Shows what the Cluster API scaling document recommends for the plan's largest management cluster. */

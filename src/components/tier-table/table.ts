@@ -2,6 +2,7 @@
 
 import {max, sum} from "d3-array";
 import {type Bom, type BomLine, type BomTierId, getBomTierName} from "../../lib/analyses/bom/bom.js";
+import type {BomHardwareColumn} from "../../lib/analyses/bom/columns.js";
 import {bomHardwareColumns, bomTargetColumns} from "../../lib/analyses/bom/columns.js";
 import {
   type BomGroup,
@@ -25,6 +26,7 @@ import {getMonthlyFigure} from "../../lib/notices/key-figures.js";
 import {buildCurrentAndBaselineBoms, type CurrentAndBaselinePlans, getFigurePath, renderTarget} from "../bom-table.js";
 import {renderDeltaFromBaseline, renderMoneyDeltaFromBaseline} from "../delta.js";
 import {createButton, type ElementChild, el, type UpdatablePageSection} from "../dom.js";
+import {renderGuideLink} from "../guide/link.js";
 import {renderInlineStackedBar} from "../meter.js";
 import {createAddLineMenu, renderNotebookLink} from "../notebook/add-line.js";
 import {changeScenario} from "../page-scenario.js";
@@ -43,6 +45,7 @@ export interface TierTableState extends CurrentAndBaselinePlans {
 }
 
 interface Table extends TierTableState {
+  readonly columns: readonly BomHardwareColumn[];
   readonly bom: Bom;
   readonly before: Bom;
   readonly isWhatIf: boolean;
@@ -55,9 +58,18 @@ interface Table extends TierTableState {
 
 /** These tiers keep a row while they are off. The others appear only if the plan or its baseline has them. */
 const usualTiers: readonly BomTierId[] = ["etcd", "observability", "fleet", "thanos", "object-storage"];
-const hardwareColumns = bomHardwareColumns.filter(({isOnOverview}) => isOnOverview);
-/** The columns after Size. The last two are the cost and its bar. */
-const FIGURE_COLUMNS = hardwareColumns.length + bomTargetColumns.length + 2;
+/** The window's width from which one hub leaves room for RAM and disk, and the width that each further hub takes. */
+const WIDE_PX = 1_240;
+const HUB_PX = 150;
+
+function listHardwareColumns(hubs: number): BomHardwareColumn[] {
+  const hasRoom =
+    innerWidth - (document.body.classList.contains("has-drawer") ? HUB_PX : 0) >= WIDE_PX + HUB_PX * (hubs - 1);
+  return bomHardwareColumns.filter(({onOverview}) => onOverview === "always" || (onOverview && hasRoom));
+}
+
+/** Counts the columns between Size and the bar of the cost. */
+const countFigureColumns = ({columns}: Table): number => columns.length + bomTargetColumns.length + 1;
 
 export function createTierTable(): UpdatablePageSection<TierTableState> {
   const table = el("table", "");
@@ -87,6 +99,7 @@ export function createTierTable(): UpdatablePageSection<TierTableState> {
       });
 
     element.dataset.hubs = String(hubs.length);
+    element.classList.toggle("wide", content.columns.length > 1);
     element.classList.toggle("what-if", content.isWhatIf);
     const lines = foldLines(groups, countFreeRows(innerWidth, innerHeight) - tiers.filter(Boolean).length);
     patchChildren(table, [
@@ -107,7 +120,11 @@ export function createTierTable(): UpdatablePageSection<TierTableState> {
 
     const hint = "Click a tier to edit its nodes, or a number to see its formula. ";
     const omitted = describeTiersOmittedByInstaller(bom.lines, live.plan.scenario);
-    patchChildren(note, [el("span", "screen-only", hint), el("span", "", omitted)]);
+    patchChildren(note, [
+      el("span", "screen-only", hint),
+      el("span", "", omitted, " "),
+      offersGuideSizing(live.plan.scenario) ? renderGuideLink() : el("span", "")
+    ]);
   }
   return {element, show};
 }
@@ -124,13 +141,23 @@ function prepareTable(state: TierTableState): Table {
     count: max(groups, ({lines}) => max(hubs, (hub) => sumBomLines(selectLines(lines, hub)).vms)) ?? 0,
     cost: max(groups, (group) => group[costKey]) ?? 0
   };
-  return {...state, bom, before, isWhatIf: baseline.input !== live.input, hubs, groups, costKey, largest};
+  return {
+    ...state,
+    bom,
+    before,
+    isWhatIf: baseline.input !== live.input,
+    hubs,
+    groups,
+    costKey,
+    largest,
+    columns: listHardwareColumns(hubs.length)
+  };
 }
 
 const selectLines = (lines: readonly BomLine[], {regions}: HubColumn) =>
   lines.filter(({region}) => regions.includes(region));
 
-function renderHeadings({live, bom, hubs, costKey, isWhatIf}: Table): HTMLElement {
+function renderHeadings({live, bom, hubs, costKey, isWhatIf, columns}: Table): HTMLElement {
   const {scenario} = live.plan;
   const noun = getMachineNoun(bom.lines);
   const hasOutlines = isWhatIf || bom.lines.some(({existing, quantity}) => (existing ?? quantity) < quantity);
@@ -158,7 +185,7 @@ function renderHeadings({live, bom, hubs, costKey, isWhatIf}: Table): HTMLElemen
       heading("hub", el("b", {title: name}, name || upperFirst(`${noun}s`)), el("div", {title: note}, note))
     ),
     heading("size", "Size", offersGuideSizing(scenario) && [": ", method]),
-    hardwareColumns.map((column) => heading("numeric", column.heading)),
+    columns.map((column) => heading("numeric", column.heading)),
     bomTargetColumns.map(({key, heading: text}) =>
       heading(key === "latencyMs" ? "numeric latency" : "numeric", text.replace("per ", "per\u00a0"))
     ),
@@ -187,7 +214,7 @@ function renderServerRow(table: Table): ElementChild {
     el("th", {scope: "row"}, el("div", "tier", el("i", "swatch"), link)),
     cells,
     el("td", "size", describeServerSize(live.plan)),
-    el("td", {class: "price", colspan: String(FIGURE_COLUMNS - 1)}, renderServerOrder(table)),
+    el("td", {class: "price", colspan: String(countFigureColumns(table))}, renderServerOrder(table)),
     el("td", "share", renderDeltaFromBaseline(countServers(live.plan), countServers(baseline.plan)))
   );
   return dimUntilServerIsChosen(row, live);
@@ -223,7 +250,7 @@ function renderTierRow(tier: BomTierId, group: BomGroup, table: Table): HTMLElem
     ),
     renderHubCells(lines, linesBefore, table),
     renderSize(group, table),
-    renderHardware(group, condition),
+    renderHardware(group, condition, table),
     bomTargetColumns.map(({key, format}) => el("td", "numeric", renderTarget(group, key, format))),
     renderCost(lines, linesBefore, condition, table)
   );
@@ -264,14 +291,14 @@ function renderLineRow(group: BomGroup, table: Table): HTMLElement {
     ),
     renderHubCells(lines, linesBefore, table),
     el("td", {class: "size", title: text}, el("div", "line-name", text)),
-    renderHardware(group, condition),
+    renderHardware(group, condition, table),
     bomTargetColumns.map(() => el("td", "numeric", "–")),
     renderCost(lines, linesBefore, condition, table)
   );
 }
 
-const renderHardware = (totals: BomTotals, condition: string): HTMLElement[] =>
-  hardwareColumns.map(({key}) =>
+const renderHardware = (totals: BomTotals, condition: string, {columns}: Table): HTMLElement[] =>
+  columns.map(({key}) =>
     el("td", "numeric", renderExplainableNumber(totals[key] || undefined, getFigurePath(key, condition)))
   );
 
@@ -312,7 +339,8 @@ function renderCost(
   ];
 }
 
-function renderAbsentRow(tier: BomTierId, {live, bom, before, hubs, offers, costKey}: Table): HTMLElement {
+function renderAbsentRow(tier: BomTierId, table: Table): HTMLElement {
+  const {live, bom, before, hubs, offers, costKey} = table;
   const {reason, price} = describeAbsentTier(tier, live, bom, offers);
   const removed = sumBomLines(before.lines.filter((line) => line.tier === tier))[costKey];
   return el(
@@ -320,7 +348,7 @@ function renderAbsentRow(tier: BomTierId, {live, bom, before, hubs, offers, cost
     {class: "quiet", style: formatTierStyle(tier), "data-tier": tier},
     el("th", {scope: "row"}, el("div", "tier", renderTierSwitch(tier, live, bom), getBomTierName(tier))),
     el("td", {class: "remark", colspan: String(hubs.length + 1)}, usualTiers.includes(tier) ? reason : "Removed"),
-    el("td", {class: "price", colspan: String(FIGURE_COLUMNS - 1)}, price),
+    el("td", {class: "price", colspan: String(countFigureColumns(table))}, price),
     el("td", "share", el("div", "", el("span", ""), renderMoneyDeltaFromBaseline(0, removed, bom.currency)))
   );
 }
@@ -337,7 +365,7 @@ function renderOtherCosts(table: Table): ElementChild {
     "tr",
     {class: "other-costs", style: "--color: var(--tier-other)"},
     el("th", {scope: "row"}, el("div", "tier", el("i", "swatch"), "Other costs")),
-    el("td", {class: "remark", colspan: String(hubs.length + FIGURE_COLUMNS - 1), title: names}, names),
+    el("td", {class: "remark", colspan: String(hubs.length + countFigureColumns(table)), title: names}, names),
     renderCost(lines, select(before), undefined, table)
   );
 }
@@ -355,7 +383,7 @@ function renderTotalRow(table: Table): HTMLElement {
       `${formatMachineCount(bom.lines)} `,
       renderDeltaFromBaseline(sumBomLines(bom.lines).vms, sumBomLines(before.lines).vms)
     ),
-    renderHardware(sumBomLines(bom.lines), ""),
+    renderHardware(sumBomLines(bom.lines), "", table),
     bomTargetColumns.map(() => el("td", "numeric")),
     renderCost(bom.lines, before.lines, "", table)
   );

@@ -8,13 +8,14 @@ import {sumBomLines} from "../analyses/bom/groups.js";
 import {describeTiersOmittedByInstaller} from "../analyses/bom/installer-support.js";
 import {listMetricsPoolNotes} from "../analyses/bom/metrics-notes.js";
 import {describeEtcdDiskTargets, describePrerequisites} from "../analyses/bom/prerequisites.js";
-import {describeGuideGap} from "../analyses/compare/guide-gap.js";
+import {describeEditionRemedy, findEditionExcess} from "../analyses/compare/guide/edition.js";
+import {describeGuideGap} from "../analyses/compare/guide/gap.js";
 import {stateBiggestRisk} from "../analyses/decision/caveats.js";
 import {findForecastMisses, findRequirementMisses, listBomLoads} from "../analyses/designs/assessment/requirements.js";
 import {createFleet} from "../analyses/designs/candidates/settings.js";
 import {offerBucketReplica} from "../analyses/designs/offers/bucket-replica.js";
 import {offerCanary, offerOtherMetricsStore, priceTier} from "../analyses/designs/offers/components.js";
-import {describeNkpClusterGuidance} from "../analyses/designs/offers/nkp-guidance.js";
+import {priceOffer} from "../analyses/designs/offers/offer.js";
 import {offerTransferSaving} from "../analyses/designs/offers/transfer-saving.js";
 import {forecastRemainingCapacity} from "../analyses/growth/capacity-table.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
@@ -227,7 +228,7 @@ function listBomNotes(bomPlan: BomPlan, bom: Bom, catalog: Catalog, today: strin
   return [
     wrapText(`${describePrerequisites(plan)} ${describeEtcdDiskTargets(plan)}`.trim()),
     wrapText(describeTiersOmittedByInstaller(bom.lines, plan.scenario)),
-    wrapText(describeNkpClusterGuidance(bomPlan, catalog, today))
+    wrapText(describeEditionLimit(bomPlan, catalog, today))
   ];
 }
 
@@ -454,4 +455,14 @@ function quotasSection(quotas: readonly QuotaTableRow[]): string {
     "Provider quotas",
     formatTerminalTable(["QUOTA", "KEY FOR --quota", "REQUIRED", "LIMIT", "ACTION"], rows)
   );
+}
+
+/** Prices the NKP guide's limit for the plan's edition, or returns "" if the plan is within it. */
+function describeEditionLimit({ordered, inputs}: BomPlan, catalog: Catalog, today: string | undefined): string {
+  const excess = findEditionExcess(ordered, catalog);
+  if (!excess) return "";
+
+  const isPriced = ordered.cost && today && !inputs.lockHardware;
+  const offer = isPriced ? priceOffer(inputs, excess.changes, catalog, today) : undefined;
+  return `${excess.text} ${describeEditionRemedy(excess, offer)}`;
 }

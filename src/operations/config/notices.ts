@@ -144,7 +144,7 @@ function buildVersionParams(context: ConfigGenerationInputs): ManifestTemplatePa
     tested: `${managementFrom} to ${newest}`,
     isUntested: compareVersions(kubernetes, managementFrom) < 0 || compareVersions(kubernetes, newest) > 0,
     pairs: buildVersionNotices(plan.scenario, catalog)
-      .filter(({code}) => code === "untested-versions")
+      .filter(({code}) => code === "untested-versions" || code === "contract-ends")
       .map(({level, message}) => ({message, level: level === "warning" ? level : "note"})),
     otherEtcd:
       !isManaged && kubeadmDefaults?.etcd && kubeadmDefaults.etcd !== versions.etcd

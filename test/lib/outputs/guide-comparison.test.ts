@@ -1,6 +1,6 @@
 import {csvParse, sum} from "d3";
 import {describe, expect, test} from "vitest";
-import {compareWithScalingGuide} from "../../../src/lib/analyses/compare/guide-comparison.js";
+import {compareWithScalingGuide} from "../../../src/lib/analyses/compare/guide/comparison.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
 import {formatScalingGuideComparisonCsv} from "../../../src/lib/outputs/guide-comparison.js";
 import {pricedCatalog} from "../../support/library.js";

@@ -9,8 +9,8 @@ export interface BomColumn<Key extends string = keyof BomTotals> {
   readonly heading: string;
   /** The name of the column in the library's rows and in plan JSON. */
   readonly field: string;
-  /** Whether the Overview's tier table shows it. */
-  readonly isOnOverview?: boolean;
+  /** When the Overview's tier table shows it. */
+  readonly onOverview?: "always" | "if-room";
 }
 
 export type BomHardwareKey = Exclude<keyof BomTotals, BomCostColumnKey>;
@@ -28,9 +28,9 @@ export interface BomTargetColumn extends BomColumn<"iops" | "latencyMs"> {
 
 const hardware = [
   {key: "vms", heading: "VMs", fileHeading: "Quantity", field: "nodes"},
-  {key: "vcpu", heading: "vCPU", fileHeading: "Total vCPU", field: "vcpu", isOnOverview: true},
-  {key: "memoryGiB", heading: "RAM (GiB)", fileHeading: "Total RAM (GiB)", field: "memoryGiB"},
-  {key: "diskGiB", heading: "Disk (GiB)", fileHeading: "Total disk (GiB)", field: "diskGiB"},
+  {key: "vcpu", heading: "vCPU", fileHeading: "Total vCPU", field: "vcpu", onOverview: "always"},
+  {key: "memoryGiB", heading: "RAM (GiB)", fileHeading: "Total RAM (GiB)", field: "memoryGiB", onOverview: "if-room"},
+  {key: "diskGiB", heading: "Disk (GiB)", fileHeading: "Total disk (GiB)", field: "diskGiB", onOverview: "if-room"},
   {key: "objectTB", heading: "Object storage (TB)", fileHeading: "Object storage (TB)", field: "objectStorageTB"}
 ] as const;
 

@@ -42,7 +42,7 @@ import {sumWorkloadLicenses} from "../growth/workload-licenses.js";
 import {type FormattedScenarioSettingGroup, listScenarioSettingsForPrintout} from "./assumptions.js";
 import {describePriceSource} from "./compare.js";
 import {describePlace, describeRequestedDecision, offerFailover} from "./decision.js";
-import {describeGuideGap} from "./guide-gap.js";
+import {describeGuideObjections} from "./guide/gap.js";
 
 /** The contents of a decision memo. Amounts in its texts are in USD, unless they are already in the plan's currency. */
 export interface DecisionMemo {
@@ -147,7 +147,7 @@ export function buildDecisionMemo(
     remedies: stated.flatMap(({remedy}) => (remedy && remedy.changes !== failover?.changes ? remedy : [])),
     failover,
     decision: obstacle || problem || misses.length ? "" : describeRequestedDecision(forecast, Boolean(redundancyGap)),
-    guideGap: describeGuideGap(bomPlan, catalog),
+    guideGap: describeGuideObjections(bomPlan, catalog),
     excludedCosts: listLargestExcludedCosts(bomPlan, catalog),
     risks: risks.toSpliced(Number(warnsOfRisk), 0, ...shortfall).filter(Boolean),
     openIssues: [

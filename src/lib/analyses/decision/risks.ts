@@ -28,8 +28,16 @@ const designWarningCodes: readonly string[] = [
   "beyond-guide"
 ];
 
-/** Estimated prices and series are among the open facts, and a comparison with the NKP scaling guide is not a risk. */
-const omittedCodes: readonly string[] = ["estimated-prices", "series-not-measured", "guide-above-demand"];
+/**
+ * Estimated prices and series are among the open facts. A comparison with the NKP scaling guide is not a risk, and
+ * Deploy has the provider's next upgrade.
+ */
+const omittedCodes: readonly string[] = [
+  "estimated-prices",
+  "series-not-measured",
+  "guide-above-demand",
+  "contract-ends"
+];
 
 /** These warnings say only that a region is managed remotely, which the risks of doing so already say. */
 const remoteCodes: readonly string[] = ["regions-ignored", "regions-without-management-cluster"];

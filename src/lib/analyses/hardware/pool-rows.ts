@@ -208,8 +208,9 @@ export function findPoolCapacity(row: PoolRow, capacity: Capacity, planned: Plan
   };
 }
 
-/** Formats the capacity of a pool, such as "Full at 325", "Grows at 263" or "Not the limit". */
+/** Formats the capacity of a pool, such as "Full at 325", "Fits 263, then grows" or "Not the limit". */
 export function formatPoolCapacity({clusters, isFixed, querySeries}: ShownCapacity): string {
-  if (clusters !== null) return `${isFixed ? "Full" : "Grows"} at ${formatNumber(clusters)}`;
+  if (clusters !== null)
+    return isFixed ? `Full at ${formatNumber(clusters)}` : `Fits ${formatNumber(clusters)}, then grows`;
   return querySeries ? `Up to ${formatNumber(querySeries)} series per query` : "Not the limit";
 }

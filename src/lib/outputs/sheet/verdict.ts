@@ -48,7 +48,8 @@ export function judgeSelection(sheet: ComparisonSheet): Verdict | undefined {
 
   const sentences = [
     gains.length > 0 && `It ${joinGains(gains)}.`,
-    losses.length > 0 && `${rival.name} ${joinGains(losses)}.`,
+    // "2 hubs survives" would not be English.
+    losses.length > 0 && `${/^\d/.test(rival.name) ? "The latter" : rival.name} ${joinGains(losses)}.`,
     describeMissingLicense(selected, rival),
     failover && tco(failover) > tco(selected) && `Failover adds ${format(tco(failover) - tco(selected))}.`
   ];

@@ -34,7 +34,8 @@ export function nameDesign(changes: ScenarioInput, {planBom, planPeak, catalog}:
     if (isFromGuide) return own.name;
     if (hubs.length > 1) return formatMessage(catalog, "layout-name/regional", {hubs: hubs.length, hasRemoteRegions});
     if (!isOneRegion) return formatMessage(catalog, "layout-name/multi");
-    if (management.clusters > (management.environments?.length ?? 1)) return text("several");
+    if (management.clusters > (management.environments?.length ?? 1))
+      return text("several", {count: management.clusters});
     return planPeak(changes).management.clusters > management.clusters ? text("single-first") : own.name;
   }
 

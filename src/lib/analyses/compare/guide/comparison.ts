@@ -1,44 +1,34 @@
 // Compares the NKP scaling guide's design for a fleet with Headroom's calculated design, one BOM tier at a time.
 
-import {greatest, sum} from "d3-array";
-import {formatCurrencyAmount} from "../../common/text/currency.js";
-import {formatList, formatNumber, formatPercent, formatScaleTierName} from "../../common/text/format.js";
-import type {Catalog} from "../../inputs/catalog/tables.js";
-import type {ScenarioInput} from "../../inputs/scenario/fields.js";
-import {findNkpEditionRow} from "../../model/base/guide.js";
-import {formatLimitUsage} from "../../model/base/limits.js";
-import {withoutOrder} from "../../model/plan/bom-plan.js";
-import {getPlanHardwareTotals} from "../../model/plan/hardware.js";
-import {getMonthlyFigure} from "../../notices/key-figures.js";
-import type {BomTierId} from "../bom/bom.js";
-import {getBomTierToggleState, switchableBomTierIds} from "../bom/switches.js";
-import type {MeasuredVsPredictedValue} from "./evidence.js";
+import {sum} from "d3-array";
+import {formatCurrencyAmount} from "../../../common/text/currency.js";
+import {formatList, formatNumber, formatScaleTierName} from "../../../common/text/format.js";
+import type {Catalog} from "../../../inputs/catalog/tables.js";
+import type {ScenarioInput} from "../../../inputs/scenario/fields.js";
+import {findNkpEditionRow} from "../../../model/base/guide.js";
+import {formatLimitUsage} from "../../../model/base/limits.js";
+import {withoutOrder} from "../../../model/plan/bom-plan.js";
+import {getPlanHardwareTotals} from "../../../model/plan/hardware.js";
+import {getMonthlyFigure} from "../../../notices/key-figures.js";
+import type {BomTierId} from "../../bom/bom.js";
+import {getBomTierToggleState, switchableBomTierIds} from "../../bom/switches.js";
+import type {MeasuredVsPredictedValue} from "../evidence.js";
 import {
   type BySizingMethod,
   buildPlanAndBom,
-  type GuideVsCalculatedBomTier,
-  pairGuideAndCalculatedBomTiers,
-  planWithBothSizingMethods,
+  type GuideDesigns,
+  planGuideDesigns,
   type SizingMethodPlanAndBom,
   sizingMethods
-} from "./guide-designs.js";
+} from "./designs.js";
 import {
   countEtcdMembers,
-  explainBomTierDifference,
-  explainManagementClusterCounts,
   isOptionalFeatureBomTier,
   nameFeatureAddedByBomTier,
-  type ScalingGuideDifferenceReason,
   shortenPlatformLabel
-} from "./guide-reasons.js";
-
-/**
- * One BOM tier, such as Control plane, as sized by the NKP scaling guide and by Headroom's calculation, with the
- * reasons why they differ.
- */
-export interface ScalingGuideComparisonRow extends GuideVsCalculatedBomTier {
-  readonly reasons: readonly ScalingGuideDifferenceReason[];
-}
+} from "./reasons.js";
+import type {GuideRow} from "./rows.js";
+import {listGuideRows} from "./rows.js";
 
 /**
  * A reason why the NKP scaling guide's design and the calculated design are not like for like, such as different etcd
@@ -50,13 +40,12 @@ export interface ScalingGuideComparisonCaveat {
 }
 
 /** The NKP scaling guide's design and Headroom's calculated design for one fleet, with their differences explained. */
-export interface ScalingGuideComparison extends BySizingMethod<SizingMethodPlanAndBom> {
+export interface ScalingGuideComparison extends GuideDesigns {
   /** The fleet's size class in the NKP scaling guide, such as "XL". */
   readonly scaleTier: string;
-  /** Sentences that summarize the comparison, starting with the overall difference in vCPU and cost. */
+  /** Sentences on how firm the gap is: at the top of every estimate, and with the same components. */
   readonly summary: readonly string[];
-  readonly clusterCountReasons: readonly ScalingGuideDifferenceReason[];
-  readonly rows: readonly ScalingGuideComparisonRow[];
+  readonly rows: readonly GuideRow[];
   readonly mismatches: readonly ScalingGuideComparisonCaveat[];
   /**
    * The setting changes that make the comparison like for like, by giving Headroom's design the guide's components and
@@ -76,61 +65,36 @@ export function compareWithScalingGuide(
   catalog: Catalog,
   evidence: readonly MeasuredVsPredictedValue[] = []
 ): ScalingGuideComparison {
-  const designs = planWithBothSizingMethods(input, catalog);
+  const designs = planGuideDesigns(input, catalog);
   const scaleTier = formatScaleTierName(designs.guide.plan.tier.id);
 
-  const rows = pairGuideAndCalculatedBomTiers(designs).map((row) => ({
-    ...row,
-    reasons: explainBomTierDifference(row, designs, evidence)
-  }));
+  const rows = listGuideRows(designs, catalog, evidence);
   const matchingChanges = findMatchingChanges(designs, rows);
   const overhead = describeEditionOverhead(designs.guide, catalog);
   const likeForLike = describeLikeForLikeGap(designs, matchingChanges, catalog);
   return {
     ...designs,
     scaleTier,
-    summary: [...summarize(scaleTier, designs, rows), overhead, likeForLike].filter(Boolean),
-    clusterCountReasons: explainManagementClusterCounts(designs, catalog),
+    summary: [describeHighEstimate(designs), overhead, likeForLike].filter(Boolean),
     rows,
     mismatches: findMismatches(designs, rows),
     matchingChanges
   };
 }
 
-function summarize(
-  scaleTier: string,
-  designs: BySizingMethod<SizingMethodPlanAndBom>,
-  rows: readonly ScalingGuideComparisonRow[]
-): string[] {
-  const {guide, calculated} = designs;
-  const result = `The NKP scaling guide's ${scaleTier} design ${describeGap(designs)}.`;
-  const cause = "The guide uses standard sizes per scale tier, while Headroom sizes for this fleet's load.";
-  if (guide.totals.vcpu <= calculated.totals.vcpu) return [result, cause];
-
-  const vcpuGap = (row: ScalingGuideComparisonRow) => (row.guide?.vcpu ?? 0) - (row.calculated?.vcpu ?? 0);
-  const largest = greatest(rows, vcpuGap) as ScalingGuideComparisonRow;
+function describeHighEstimate({guide, calculated}: GuideDesigns): string {
+  if (guide.totals.vcpu <= calculated.totals.vcpu) return "";
   const highVcpu = getPlanHardwareTotals(calculated.plan).vcpu.high;
   const relation = highVcpu < guide.totals.vcpu ? "still less than" : "at least";
-  return [
-    result,
-    cause,
-    `The largest difference is in the ${largest.name} tier, where the guide has ${formatNumber(vcpuGap(largest))} more vCPU.`,
-    `With every load estimate at the top of its range, the calculated sizing is ${formatNumber(highVcpu)} vCPU, ` +
-      `which is ${relation} the guide's ${formatNumber(guide.totals.vcpu)}.`
-  ];
+  return `With every load estimate at the top of its range, the calculated sizing is ${formatNumber(highVcpu)} vCPU, which is ${relation} the guide's.`;
 }
 
-/** States the gap that remains if the calculated design gets the guide's components, or "" if it already has them. */
-function describeLikeForLikeGap(
-  {guide, calculated}: BySizingMethod<SizingMethodPlanAndBom>,
-  changes: ScenarioInput,
-  catalog: Catalog
-): string {
+/** States the size of the calculated design with the guide's components, or "" if it already has them. */
+function describeLikeForLikeGap({calculated}: GuideDesigns, changes: ScenarioInput, catalog: Catalog): string {
   if (!Object.keys(changes).length) return "";
 
   const matched = buildPlanAndBom({...calculated.plan.scenario, ...changes}, catalog);
-  const size = `Adding the guide's extra components would bring the calculated sizing to ${formatNumber(matched.totals.vcpu)} vCPU.`;
-  return `${size} The guide then ${describeGap({guide, calculated: matched})}.`;
+  return `With the guide's tiers and etcd members, the calculated sizing is ${formatNumber(matched.totals.vcpu)} vCPU.`;
 }
 
 /** States how much of the guide's design is overhead for the NKP edition, or "" if there is none. */
@@ -143,20 +107,9 @@ function describeEditionOverhead({plan: {scenario}, totals}: SizingMethodPlanAnd
   return `The guide adds ${percent} to management cluster nodes for NKP ${edition.label}, which accounts for ${formatNumber(overhead)} of its vCPU.`;
 }
 
-function describeGap({guide, calculated}: BySizingMethod<SizingMethodPlanAndBom>): string {
-  const ratio = guide.totals.vcpu / calculated.totals.vcpu;
-  const share = ratio < 1 ? `${formatPercent(ratio)} of` : `${formatNumber(Number(ratio.toFixed(1)))}×`;
-  const compute = `has ${share} the vCPU of the calculated sizing`;
-
-  const {key} = getMonthlyFigure(calculated.plan);
-  const extra = guide.totals[key] - calculated.totals[key];
-  if (!extra) return compute;
-  return `${compute}, and costs ${formatCurrencyAmount(Math.abs(extra), guide.bom.currency)} ${extra > 0 ? "more" : "less"} per month`;
-}
-
 function findMismatches(
   designs: BySizingMethod<SizingMethodPlanAndBom>,
-  rows: readonly ScalingGuideComparisonRow[]
+  rows: readonly GuideRow[]
 ): ScalingGuideComparisonCaveat[] {
   const {guide, calculated} = designs;
   const mismatches: ScalingGuideComparisonCaveat[] = [];
@@ -198,7 +151,7 @@ function findMismatches(
 
 function findMatchingChanges(
   {guide, calculated}: BySizingMethod<SizingMethodPlanAndBom>,
-  rows: readonly ScalingGuideComparisonRow[]
+  rows: readonly GuideRow[]
 ): ScenarioInput {
   const missing = switchableBomTierIds.filter((id) =>
     rows.some((row) => row.tier === id && row.guide && !row.calculated)

@@ -96,7 +96,7 @@ function buildTierTable(rows: readonly ScaleTierCostRow[], catalog: Catalog, liv
   const body = [
     row("Architecture in the NKP guide", ({tier}) => tier.architecture),
     row("Example fleet", ({preset}) => describeExample(preset.input)),
-    row("Dedicated nodes", ({preset}) => describeDedicatedNodes(preset.input)),
+    row("Dedicated pools", ({preset}) => describeDedicatedNodes(preset.input)),
     row(
       "Sizing method",
       (column) => methodPair(column, ({method}) => (method === "guide" ? "NKP guide" : "Calculated")),
@@ -237,7 +237,8 @@ function describeAssumptions(catalog: Catalog): string {
   const platform = getOptionLabel(scenarioFields.platform, resolvePlatformId(scenario));
   return [
     `This table uses the default settings, not yours: ${getInfrastructureOption(scenario).name} with ${platform}, on-premises prices, and existing hosts with no upfront cost.`,
-    `Calculated sizing includes the listed dedicated nodes, N+1 and ${scenario.headroomPercent}% headroom. It is the first order, which covers ${formatCount(scenario.purchaseMonths, "months")} of growth.`,
+    `Calculated sizing gives these fleets the guide's dedicated pools, except for etcd, which NKP runs on the control plane. It can therefore have more VMs than your plan of the same size. It includes N+1 and ${scenario.headroomPercent}% headroom. It is the first order, which covers ${formatCount(scenario.purchaseMonths, "months")} of growth.`,
+    "Opening a plan replaces your settings.",
     `The NKP guide columns exclude the guide's edition overhead (${overheads.join(", ")}), so a smaller fleet with an NKP edition can require more.`
   ].join(" ");
 }
