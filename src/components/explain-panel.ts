@@ -169,7 +169,9 @@ function renderEntry(
   count = 1,
   parentPath = ""
 ): HTMLElement {
-  const {place, label, terms, formula} = explanation;
+  const {place, label, formula} = explanation;
+  const products = pairProducts(explanation);
+  const terms = products ?? explanation.terms;
   const {plan} = registeredPlans.get(activePlanName) ?? {};
   const currency = getDisplayCurrency(plan?.inputs ?? {});
   const substituted = formatSubstituted(explanation, currency);
@@ -186,8 +188,10 @@ function renderEntry(
   const path = `${parentPath}/${place}:${label}`;
   const isExpanded = expandedEntries.get(path) ?? level < OPEN_LEVELS;
   const grouped = groupIdenticalTerms(terms);
-  // Terms in one unit are parts of a whole, or candidates for it. Others stay in the order of their formula.
-  const isAlike = new Set(terms.map(({unit}) => unit)).size === 1;
+  // Terms in one unit are parts of a whole, or candidates for it. Years and other terms keep their order.
+  const isAlike =
+    new Set(terms.map(({unit}) => unit)).size === 1 &&
+    !terms.some((term) => /\b20\d\d\b/.test(`${term.place} ${term.label}`));
   const listed = isAlike ? sort(grouped, ([term, times]) => -term.value * times) : grouped;
   const isLong = grouped.length > MAX_OPEN_TERMS;
   const list = html`<ul></ul>`;
@@ -204,13 +208,33 @@ function renderEntry(
   if (isExpanded) renderTerms();
 
   // The table shows a plain sum better than its numbers in a row, and a lone term needs no formula.
-  const isSum = /^[\d.,]+(?: \+ [\d.,]+)*$/.test(substituted ?? "");
+  const isSum = products !== undefined || /^[\d.,]+(?: \+ [\d.,]+)*$/.test(substituted ?? "");
   const hasNames = formula && formula !== substituted && new Set(terms.map((term) => term.label)).size === terms.length;
   const lines = isSum
-    ? [terms.length > 1 && `The sum of ${terms.length} terms`]
+    ? [!level && terms.length > 1 && `The sum of ${terms.length} terms`]
     : [hasNames && formula, `= ${substituted}`];
   const formulaLine = lines.flatMap((line) => (line ? html`<span class="formula">${line}</span>` : []));
   return html`<li><details open=${isExpanded} ontoggle=${onToggle}><summary>${head}</summary>${formulaLine}${list}</details></li>`;
+}
+
+/** Turns the terms of a sum such as "3 × 8 + 11 × 4" into one per product. Returns `undefined` for any other formula. */
+function pairProducts({substituted = "", terms = [], label, unit}: Explanation): Explanation[] | undefined {
+  const texts = substituted.split(" + ");
+  if (texts.length < 2 || terms.length !== 2 * texts.length || !texts.every((text) => /^[\d.]+ × [\d.]+$/.test(text)))
+    return undefined;
+
+  return texts.map((text, index) => {
+    const [count, size] = terms.slice(2 * index) as [Explanation, Explanation];
+    const name = count.place ? label.replace(/^Total /, "") : count.label;
+    return {
+      label: name,
+      place: count.place,
+      value: count.value * size.value,
+      unit,
+      substituted: text,
+      terms: [count, size]
+    };
+  });
 }
 
 function renderEditor(term: Explanation, catalog: Catalog): HTMLElement | string {

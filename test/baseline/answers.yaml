@@ -30,11 +30,10 @@
       - $37/month, amortized, for Prism Central VMs.
       - "Not estimated: workload clusters, licenses, software support and staff."
     risks:
-      - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 1.5 h). With “Several with failover” (+$365/month; +$14,200 in 3-year TCO, including growth), the others take over in about 41 min without new hardware."
+      - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 1.5 h). With “2 management clusters with failover” (+$365/month; +$14,200 in 3-year TCO, including growth), the others take over in about 41 min without new hardware."
     openIssues:
       - Reserve surge capacity for 144 machines on your workload hosts. A controller upgrade on mc1 can roll all of its clusters at once.
       - CAPX v1.10 requires Prism Central 7.5 and Prism Element 7.5 or later.
-      - Upgrade CAPX v1.10 to a newer release before you install Cluster API v1.16 (expected in April 2027). Cluster API v1.16 drops the v1beta1 contract, which CAPX v1.10 implements.
       - 1 price differs from the price book.
       - "All excluded costs: workload clusters; Prism Central VMs; backups; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage API charges for Thanos queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; storage for container images and repositories."
     assumptions:
@@ -208,9 +207,9 @@
     prices:
       - "Price book: on-premises, with Headroom's default prices. Price dates: undated."
       - "Price overrides: Server with two 48-core CPUs: $30,000."
-    alternative: Single costs $14,200 less than Several with failover. Several with failover survives the loss of a management cluster.
+    alternative: 1 management cluster costs $14,200 less than 2 management clusters with failover. The latter survives the loss of a management cluster.
   sheet:
-    - Section,Item,Unit,Single,Several with failover
+    - Section,Item,Unit,1 management cluster,2 management clusters with failover
     - Summary,Description,,,
     - Summary,Status,,This plan,
     - Summary,3-year TCO,USD,14200,28400
@@ -361,7 +360,6 @@
       - CPU and memory for Argo CD are extrapolated. Benchmarks cover up to 300 objects per management cluster, and this plan has 7,680.
       - Argo CD needs about 44 min to sync all applications. It is limited by CPU, so spare cores on the workers shorten this.
       - Test CAPA v2.13 with Cluster API v1.15 before you rely on it. The provider was built against v1.13, which receives few or no fixes. The plan uses v1.15 because both versions support the v1beta1 contract.
-      - Upgrade CAPA v2.13 to a newer release before you install Cluster API v1.16 (expected in April 2027). Cluster API v1.16 drops the v1beta1 contract, which CAPA v2.13 implements.
       - The Cluster API provider for AWS has not been benchmarked. The plan counts the provider's custom resources, but their sizes and the controller's polling rate have not been measured. Controller CPU and memory are extrapolated from benchmarks of another provider (Metal3).
       - "All excluded costs: workload clusters; backups; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage API charges for Thanos queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; storage for container images and repositories."
     assumptions:
@@ -685,7 +683,6 @@
       - CPU and memory for Argo CD are extrapolated. Benchmarks cover up to 300 objects per management cluster, and this plan has 3,280.
       - Argo CD needs about 28 min to sync all applications. It is limited by CPU, so spare cores on the workers shorten this.
       - Test CAPZ v1.26 with Cluster API v1.15 before you rely on it. The provider was built against v1.13, which receives few or no fixes. The plan uses v1.15 because both versions support the v1beta1 contract.
-      - Upgrade CAPZ v1.26 to a newer release before you install Cluster API v1.16 (expected in April 2027). Cluster API v1.16 drops the v1beta1 contract, which CAPZ v1.26 implements.
       - The Cluster API provider for Azure has not been benchmarked. The plan counts the provider's custom resources, but their sizes and the controller's polling rate have not been measured. Controller CPU and memory are extrapolated from benchmarks of another provider (Metal3).
       - The HyperShift operator reconciles 10 clusters at a time. Its reconciliation time is not included in the provisioning estimate.
       - Choose which cloud region's prices apply to region-1. Until you do, the plan uses prices from eastus2 (Virginia).
@@ -860,7 +857,7 @@
       - "Price book: Azure (eastus2), on demand, with Headroom's default prices. Price dates: August 2023 to June 2026 (some sources give no date)."
     alternative: ""
   sheet:
-    - Section,Item,Unit,Single
+    - Section,Item,Unit,1 management cluster
     - Summary,Description,,
     - Summary,Status,,This plan
     - Summary,3-year TCO,USD,2299919

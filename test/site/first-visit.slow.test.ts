@@ -53,7 +53,15 @@ describe("the navigation", () => {
     expect(await page.locator(".site [aria-current]").allTextContents()).toEqual(["IOPS and network"]);
 
     await more.press("Enter");
-    const others = ["Limits", "Workload cluster", "Deploy", "Health check", "Sources", ...listAdded("more")];
+    const others = [
+      "Limits",
+      "Workload cluster",
+      "Deploy",
+      "Health check",
+      "NKP guide",
+      "Sources",
+      ...listAdded("more")
+    ];
     expect(others).toContain("Add a page");
     expect(await links.allTextContents()).toEqual([...main, ...others]);
     await resize(page, phoneViewport);
@@ -150,6 +158,7 @@ describe("Plan your fleet", () => {
       to: "1100",
       targetDate: "2028-12",
       regions: "Frankfurt:0.7,Madrid:0.3",
+      regionLocations: expect.stringMatching(/^Frankfurt:~50.1.*Madrid:~40.4/),
       layout: "regional",
       etcdNodes: "own",
       centraliseMetrics: "true",

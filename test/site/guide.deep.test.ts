@@ -26,7 +26,7 @@ describe("the NKP guide page", () => {
     const follow = page.getByRole("button", {name: "Follow the limit"});
     await follow.waitFor();
     const total = page.locator("#comparison tfoot [data-plan=calculated]", {hasText: "TCO"});
-    const readTco = async () => readAmount(/TCO: (\S+)/, await total.innerText());
+    const readTco = async () => readAmount(/with growth: (\S+)/, await total.innerText());
     const expected = (await readTco()) + readAmount(/(\S+) in 3-year TCO/, await page.locator("#edition").innerText());
 
     await follow.click();

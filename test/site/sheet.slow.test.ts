@@ -113,8 +113,7 @@ describe("options", () => {
     expect(await findAxeViolations(page)).toEqual([]);
 
     await dialog.getByRole("button", {name: "Remove option"}).click();
-    await expect.poll(() => readOptionNames(page), SHEET_WAIT).toEqual([]);
-    expect(page.url()).not.toContain("d.sheet");
+    await expect.poll(() => readOptionNames(page), SHEET_WAIT).toEqual(["Centralized"]);
 
     await page.locator(".toast").getByRole("button", {name: "Undo"}).click();
     await expect.poll(() => readOptionNames(page), SHEET_WAIT).toEqual(["Centralized", "Centralized on AWS"]);

@@ -20,19 +20,17 @@ export function describeGuideHeading({guide, calculated}: ScalingGuideComparison
   return `The NKP guide gives this fleet ${asked} vCPU, and Headroom calculates ${needed}`;
 }
 
-export function describeGuideLead(
-  {scaleTier, calculated, yours}: ScalingGuideComparison,
-  live: PlanRenderContext
-): string {
+export function describeGuideLead({scaleTier, calculated}: ScalingGuideComparison, live: PlanRenderContext): string {
   const {scenario, tier} = calculated.plan;
   const fleet = `${formatCount(scenario.clusters, "clusters")} and ${formatCount(scenario.machines, "machines")}`;
-  const reason = tier.conflict ? `, by its ${tier.id === tier.byClusters ? "clusters" : "machines"}` : "";
+  const reason = tier.conflict
+    ? `, because of its number of ${tier.id === tier.byClusters ? "clusters" : "machines"}`
+    : "";
   const {clusters} = live.plan.scenario;
   const {vcpu} = sumBomLines(buildBom(live.plan).lines.filter((line) => line.tier !== "lines"));
   const order =
-    !yours &&
     vcpu !== calculated.totals.vcpu &&
-    `Your order has ${formatNumber(vcpu)} vCPU, for ${formatCount(clusters, "clusters")}.`;
+    `Your order has ${formatNumber(vcpu)} vCPU${clusters > scenario.clusters ? `, because it covers growth to ${formatCount(clusters, "clusters")}` : ""}.`;
   return [`Today's fleet of ${fleet} is in the guide's ${scaleTier} tier${reason}.`, order].filter(Boolean).join(" ");
 }
 
@@ -68,7 +66,11 @@ export function renderEditionLimit(
       "",
       `${excess.text} `,
       dimElementWhenStale(el("span", "", price, " ", button), priced?.input === input),
-      el("small", "", `The guide's section: ${excess.section}. It cites no source, so confirm the limit with Nutanix.`)
+      el(
+        "small",
+        "",
+        `The guide's section: ${excess.section}. Its scale tiers allow more, and it cites no source, so confirm the limit with Nutanix.`
+      )
     )
   );
 }

@@ -15,7 +15,7 @@ import {quoteTotal} from "../../lib/analyses/compare/guide/printed.js";
 import type {GuideRow} from "../../lib/analyses/compare/guide/rows.js";
 import type {OverviewPageGrowthForecast} from "../../lib/analyses/queries/overview.js";
 import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
-import {formatCount} from "../../lib/common/text/format.js";
+import {formatCount, formatPercent} from "../../lib/common/text/format.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {listFieldsInGroup} from "../../lib/inputs/scenario/fields.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
@@ -72,7 +72,7 @@ export function renderGuideTable(
   const own = yours ? (["calculated", "yours"] as const) : (["calculated"] as const);
   const titles = {
     guide: `The guide as printed (${scaleTier})`,
-    calculated: "Calculated",
+    calculated: "Calculated, per management cluster",
     yours: `Yours, for ${formatCount(yours?.plan.scenario.clusters ?? 0, "clusters")}`
   };
   const cell = (design: Design, ...content: ElementChild[]) =>
@@ -101,17 +101,18 @@ export function renderGuideTable(
     (["guide", ...own] as const).map((design) =>
       cell(
         design,
-        renderTotals(design, comparison, live, forecasts),
-        design === "guide" && el("div", "printed", "Printed: ", printedTotal)
+        design === "guide" && el("div", "printed", printedTotal),
+        renderTotals(design, comparison, live, forecasts)
       )
     ),
-    ["The guide's total is interpolated between its printed sizes, by the fleet's place in the tier.", ...summary].join(
-      " "
-    )
+    [
+      `The fleet is ${formatPercent(comparison.guide.plan.tier.position)} of the way through its tier, so the guide's bold total takes each range at that point, rounded to whole nodes and usual sizes.`,
+      ...summary
+    ].join(" ")
   );
 
   const name = "The guide's sizes and the calculated sizing";
-  const headings = ["Per management cluster", titles.guide, ...own.map((design) => titles[design])];
+  const headings = ["Tier", titles.guide, ...own.map((design) => titles[design])];
   const table = el(
     "table",
     "",
@@ -149,7 +150,7 @@ function renderSizes(row: GuideRow, design: "calculated" | "yours"): ElementChil
   const group = row[design];
   return [
     renderLines(row.sizes[design]),
-    group && group.vcpu > 0 && [" ", el("small", "", "(in all: ", renderHardware(group, group.condition), ")")]
+    group && group.vcpu > 0 && [" ", el("small", "", "(fleet-wide: ", renderHardware(group, group.condition), ")")]
   ];
 }
 
@@ -179,7 +180,7 @@ function renderTotals(
   const {totals} = comparison[design] ?? comparison.calculated;
   const format = (amount: number) => formatCurrencyAmount(amount, currency);
   const money = forecasts?.value[design]?.money;
-  const tco = money ? `${formatTcoLabel(money.months)}: ${formatUsdInCurrency(money.tco, currency)}` : "…";
+  const tco = money ? `${formatTcoLabel(money.months)} with growth: ${formatUsdInCurrency(money.tco, currency)}` : "…";
   return [
     el("div", "", `${formatCount(totals.vms, "VMs")}, `, renderHardware(totals, "totals")),
     el("small", "", renderExplainableNumber(totals.amortized, "cost.month.plan", format), "/month amortized. "),

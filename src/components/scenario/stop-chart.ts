@@ -87,7 +87,7 @@ export function createStopChart(noun: "clusters" | "machines", fixedCaption?: HT
       const outline = shown[stop];
       if (!outline) return "";
       const change = describeDesignChange(current, outline);
-      if (change) return `Near ${formatNumber(values[stop] ?? 0)} today: ${change}`;
+      if (change) return `If ${formatNumber(values[stop] ?? 0)} today: ${change}`;
     }
     const count = formatCount(current.managementClusters, "management clusters");
     const isConstant = shown.every((outline) => outline?.managementClusters === current.managementClusters);

@@ -56,7 +56,10 @@ describe("comparison with the NKP scaling guide for an XL fleet in three regions
     ["Thanos", "Prometheus: 8 vCPU, 32 GB, 2 TB disk per region"],
     ["Object storage", "50–100 TB"],
     ["Clusters per management cluster", "About 600, with 15,000 machines"],
-    ["Prism Central", "X-Large or multiple instances"]
+    [
+      "Prism Central",
+      "X-Large or multiple instances: required for 2,000 or more VMs. Consider Prism Central federation"
+    ]
   ])("quotes the guide for %s", (name, text) => {
     expect(findByName(comparison, name)?.printed?.lines[0]).toBe(text);
   });
@@ -155,7 +158,7 @@ describe("the guide's column for 120 clusters and 1,500 machines", () => {
     const {sizes} = findRow(compare({...input, pools: ["control-plane=8x32"]}), "control-plane") ?? {};
     expect(sizes).toEqual({
       calculated: findRow(compare(input), "control-plane")?.sizes.calculated,
-      yours: ["3 × 8 vCPU, 32 GiB"]
+      yours: ["3 × 8 vCPU, 32 GiB, 100 GiB disk"]
     });
     expect(compare(input).yours).toBeUndefined();
   });

@@ -5,6 +5,7 @@ import {formatCurrencyAmount} from "../../../common/text/currency.js";
 import {formatList, formatNumber, formatScaleTierName} from "../../../common/text/format.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../../inputs/scenario/fields.js";
+import {resolvePlatformId} from "../../../inputs/scenario/platform.js";
 import {findNkpEditionRow} from "../../../model/base/guide.js";
 import {formatLimitUsage} from "../../../model/base/limits.js";
 import {withoutOrder} from "../../../model/plan/bom-plan.js";
@@ -85,7 +86,7 @@ export function compareWithScalingGuide(
 function describeHighEstimate({guide, calculated}: GuideDesigns): string {
   if (guide.totals.vcpu <= calculated.totals.vcpu) return "";
   const highVcpu = getPlanHardwareTotals(calculated.plan).vcpu.high;
-  const relation = highVcpu < guide.totals.vcpu ? "still less than" : "at least";
+  const relation = highVcpu < guide.totals.vcpu ? "still less than" : "no less than";
   return `With every load estimate at the top of its range, the calculated sizing is ${formatNumber(highVcpu)} vCPU, which is ${relation} the guide's.`;
 }
 
@@ -94,12 +95,14 @@ function describeLikeForLikeGap({calculated}: GuideDesigns, changes: ScenarioInp
   if (!Object.keys(changes).length) return "";
 
   const matched = buildPlanAndBom({...calculated.plan.scenario, ...changes}, catalog);
-  return `With the guide's tiers and etcd members, the calculated sizing is ${formatNumber(matched.totals.vcpu)} vCPU.`;
+  return `With the same kinds of nodes and etcd members as the guide, the calculated sizing is ${formatNumber(matched.totals.vcpu)} vCPU.`;
 }
 
 /** States how much of the guide's design is overhead for the NKP edition, or "" if there is none. */
 function describeEditionOverhead({plan: {scenario}, totals}: SizingMethodPlanAndBom, catalog: Catalog): string {
   const edition = findNkpEditionRow(scenario.edition, catalog);
+  const top = !edition && resolvePlatformId(scenario) === "nkp" && findNkpEditionRow("ultimate", catalog);
+  if (top) return `For NKP ${top.label}, the guide would add ${top.overheadLow}–${top.overheadHigh}% to its sizes.`;
   if (!edition?.overheadHigh) return "";
 
   const overhead = totals.vcpu - buildPlanAndBom({...scenario, edition: "none"}, catalog).totals.vcpu;

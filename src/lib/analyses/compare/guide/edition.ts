@@ -47,7 +47,7 @@ export function findEditionExcess(plan: Plan, catalog: Catalog): EditionExcess |
     section: "NKP Edition Considerations",
     changes: {
       ...(fitting !== row && {edition: fitting.id as Scenario["edition"], platform: "nkp"}),
-      ...(isSplit && {policyCap: top.clustersHigh, managementClusters: "auto"}),
+      ...(isSplit && {scaleOutAt: top.clustersHigh, managementClusters: "auto"}),
       ...(isSplit && (scenario.layout === "single" || scenario.layout === "sharded") && {layout: "auto"})
     },
     remedy: remedies.join(" with ")

@@ -1,6 +1,6 @@
 // Quotes the NKP scaling guide's figures for a scale tier. They depend on nothing but that tier.
 
-import {formatNumber} from "../../../common/text/format.js";
+import {formatNumber, lowerFirst} from "../../../common/text/format.js";
 import {getModelParameterRow} from "../../../inputs/catalog/lookup.js";
 import type {ScalingGuideBomRow} from "../../../inputs/catalog/schemas.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
@@ -41,7 +41,7 @@ function formatRow(row: ScalingGuideBomRow): string {
     .join(", ");
   if (row.nodesHigh) return `${formatRange(row.nodesLow, row.nodesHigh)} × ${size}`;
   if (row.per === "management-cluster") return `${size} per region`;
-  return row.instancesHigh === 1 ? size : `${formatRange(row.instancesLow, row.instancesHigh)} × ${size}`;
+  return row.instancesHigh === 1 ? `${size}, central` : `${formatRange(row.instancesLow, row.instancesHigh)} × ${size}`;
 }
 
 /** Quotes the rows for some roles. Extreme prints only the total of a management cluster, which is that of XL. */
@@ -88,16 +88,32 @@ export function quoteEtcdDisk(tier: ScalingGuideTierId, catalog: Catalog): Quota
   };
 }
 
-export function quotePrismCentral(tier: ScalingGuideTierId, catalog: Catalog): Quotation {
-  const rows = getPrinted(catalog).prismSizes.filter(({tiers}) => tiers.includes(tier));
-  return {lines: rows.flatMap(({size, printed}) => [size, printed]), section: joinSections(rows)};
+/** Quotes the size for a tier. The guide also gives ranges of VMs, so it can have another size for a small fleet. */
+export function quotePrismCentral(tier: ScalingGuideTierId, vms: number, catalog: Catalog): Quotation {
+  const {prismSizes} = getPrinted(catalog);
+  const byVms = prismSizes.find(({vmsTo}) => vmsTo === null || vms <= vmsTo);
+  const rows = prismSizes.filter((row) => row.tiers.includes(tier) || row === byVms);
+  return {lines: rows.map(({size, printed}) => `${size}: ${lowerFirst(printed)}`), section: joinSections(rows)};
 }
 
-/** Quotes the tier's total vCPU and RAM. That of XL is for one management cluster. */
+/** Quotes the tier's total vCPU and RAM. Those of XL leave out its fleet controller and Thanos. */
 export function quoteTotal(tier: ScalingGuideTierId, catalog: Catalog): Quotation {
   const rows = getPrinted(catalog).stated.filter(
-    ({table, row, quantity}) => table === tier && row === "total" && (quantity === "vcpu" || quantity === "memoryGiB")
+    ({row, quantity}) => row === "total" && (quantity === "vcpu" || quantity === "memoryGiB")
   );
-  const text = rows.map(({printed}) => printed.replace("-", "–")).join(", ");
-  return {lines: [tier === "xl" ? `${text} per region` : text], section: joinSections(rows)};
+  const select = (table: string) => rows.filter((row) => row.table === table);
+  const format = (table: string) =>
+    select(table)
+      .map(({printed}) => printed.replace("-", "–"))
+      .join(", ");
+  return {
+    lines:
+      tier === "xl"
+        ? [
+            `${format(tier)} per region`,
+            `${format("xl-three-regions")} in three, before the fleet controller and Thanos`
+          ]
+        : [format(tier)],
+    section: joinSections(select(tier))
+  };
 }

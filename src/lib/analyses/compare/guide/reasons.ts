@@ -7,8 +7,7 @@ import {
   formatNumber,
   formatPercent,
   formatToAboutThreeDigits,
-  lowerFirst,
-  upperFirst
+  lowerFirst
 } from "../../../common/text/format.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {withoutOrder} from "../../../model/plan/bom-plan.js";
@@ -99,11 +98,11 @@ export function explainManagementClusters(
 
 export function explainEtcdDisk(iops: number, printedIops: number): Difference {
   return {
-    why: "The guide gives no source for its figure, and Headroom takes the minimum that etcd or a vendor publishes for this size.",
+    why: "The guide gives no source for its figure, and Headroom takes the highest that etcd or a vendor publishes for a fleet of this size.",
     isGuideLess: printedIops < iops,
     evidence: {
       kind: "Published",
-      text: "etcd asks for 500 IOPS under heavy load, and OpenShift Hive runs 1,000 clusters on 1,200.",
+      text: "etcd asks for 500 IOPS under heavy load and a p99 of 10 ms, and Red Hat's cluster manager runs 1,000 clusters on 1,200 IOPS.",
       id: "etcd-hardware"
     }
   };
@@ -116,7 +115,7 @@ export function explainPrismCentral({calculated}: Designs, {vmManagerSizes}: Cat
   );
   const row = vmManagerSizes.find(({provider, label}) => provider === "nutanix" && label === group?.size);
   return {
-    why: "The guide picks the size by tier, and Headroom takes the smallest whose limit holds the VMs with headroom.",
+    why: "The guide picks the size by tier, and Headroom takes the smallest whose limit holds the VMs with room to spare.",
     isGuideLess: false,
     evidence: row && {
       kind: "Published",
@@ -139,9 +138,12 @@ export function explainTier(
   if ([guide, calculated].every((group) => !group || group.lines.every(({item}) => item === "Managed service")))
     return plain("The cloud provider runs this tier for a fee per management cluster.");
   if (!calculated && isOptionalFeatureBomTier(tier))
-    return plain(`The guide includes ${nameFeatureAddedByBomTier(tier)} at this size, and this plan does not.`);
+    return plain(
+      `The guide includes ${nameFeatureAddedByBomTier(tier)} at this size, which Cluster API does not need, and this plan does not turn on.`
+    );
 
   const size = (group: BomGroup | undefined) => (tier === "object-storage" ? group?.objectTB : group?.vcpu) ?? 0;
+  const prometheus = tier === "observability" && !guide ? sumPrometheusVcpu(designs.guide) : 0;
   const why = !calculated
     ? explainSharing(tier, designs)
     : isOptionalFeatureBomTier(tier)
@@ -149,8 +151,9 @@ export function explainTier(
       : explainLoad(tier, calculated, guide, designs);
   return {
     why,
-    isGuideLess:
-      !guide && WORKER_TIERS.includes(tier)
+    isGuideLess: prometheus
+      ? prometheus < size(calculated)
+      : !guide && WORKER_TIERS.includes(tier)
         ? countWorkerVcpu(designs.guide) < countWorkerVcpu(designs.calculated)
         : size(guide) < size(calculated),
     evidence: citeEvidence(tier, designs.calculated.plan, measurements)
@@ -185,14 +188,27 @@ function explainLoad(tier: BomTierId, calculated: BomGroup, guide: BomGroup | un
   if (!platform || !parts.length) return "The guide has a fixed size per tier, and Headroom sizes for this fleet.";
 
   const names = formatList([...new Set(parts.map((part) => namePart(part, platform.name)))]);
-  const load = `Headroom sizes for a total load of ${describeLoad(parts)} (${names})`;
-  const hasPrometheus = designs.guide.bom.lines.some(({role}) => role === "prometheus");
+  const {clusters} = designs.calculated.plan.management;
+  const load = `Today's load from ${names} is ${describeLoad(parts)}${clusters > 1 ? ` across ${clusters} management clusters` : ""}`;
+  const prometheus = sumPrometheusVcpu(designs.guide);
   if (!guide?.vcpu)
-    return tier === "observability" && hasPrometheus
-      ? `${load}, which the guide lists under Thanos.`
+    return tier === "observability" && prometheus
+      ? `${load}, and the guide has ${formatNumber(prometheus)} vCPU for it in the Thanos row.`
       : `${load}, which the guide leaves to its other workers.`;
-  return `${load}, which is ${formatPercent(sum(parts, ({vcpu}) => vcpu.plan) / guide.vcpu)} of the guide's fixed vCPU.`;
+
+  const [asked, needed] = [guide, calculated].map(({lines}) => max(lines, ({quantity}) => quantity) ?? 0) as [
+    number,
+    number
+  ];
+  const isQuorum = (tier === "control-plane" || tier === "etcd") && asked > needed;
+  const members = isQuorum
+    ? `, and ${needed} nodes tolerate ${formatCount((needed - 1) >> 1, "failures")} where its ${asked} tolerate ${(asked - 1) >> 1}`
+    : "";
+  return `${load}, or ${formatPercent(sum(parts, ({vcpu}) => vcpu.plan) / guide.vcpu)} of the guide's vCPU${members}.`;
 }
+
+const sumPrometheusVcpu = ({bom}: SizingMethodPlanAndBom): number =>
+  sumBomLines(bom.lines.filter(({role}) => role === "prometheus")).vcpu;
 
 function namePart({id, group}: PlatformPart, platformName: string): string {
   if (group === "control-plane") return id === "etcd" ? "etcd" : "the Kubernetes control plane";
@@ -202,7 +218,7 @@ function namePart({id, group}: PlatformPart, platformName: string): string {
 
 function explainGlobalTier(tier: BomTierId, guide: BomGroup | undefined, {calculated}: Designs): string {
   const {demand, scenario} = calculated.plan;
-  const series = `${formatToAboutThreeDigits(demand.fleet.series.likely / 1e6)} million series`;
+  const series = `${formatToAboutThreeDigits(demand.fleet.series.likely / 1e6)} million metric series`;
   const basis =
     {
       fleet: "uses the smallest standard nodes",
@@ -219,7 +235,7 @@ function explainGlobalTier(tier: BomTierId, guide: BomGroup | undefined, {calcul
 const benchmarks: Readonly<Partial<Record<BomTierId, {readonly subject: string; readonly ids: RegExp}>>> = {
   "control-plane": {subject: "one API server", ids: /^capi-.*-api-server-memory$/},
   etcd: {subject: "one etcd member", ids: /^capi-.*-etcd-memory$/},
-  controllers: {subject: "the core controller", ids: /^capi-rest-.*-core-peak-memory$/},
+  controllers: {subject: "Cluster API's main controller", ids: /^capi-rest-.*-core-peak-memory$/},
   observability: {subject: "Prometheus", ids: /^prometheus-load-.*-memory$/}
 };
 
@@ -247,6 +263,6 @@ function citeEvidence(tier: BomTierId, {platform}: Plan, measurements: readonly 
   if (!benchmark || !highest) return {kind: "Estimated", text: estimates[tier] ?? "This tier has no benchmark."};
 
   const memoryGB = highest.unit === "MB" ? highest.measured / 1_000 : highest.measured;
-  const text = `${upperFirst(benchmark.subject)} used ${formatToAboutThreeDigits(memoryGB)} GB of RAM (${highest.at}).`;
+  const text = `The load scales from benchmarks. In the largest, ${benchmark.subject} used ${formatToAboutThreeDigits(memoryGB)} GB (${highest.at.replace(", one API version", "")}).`;
   return {kind: "Measured", text, id: highest.id};
 }

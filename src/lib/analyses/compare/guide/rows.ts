@@ -1,11 +1,12 @@
 // Builds the rows of the comparison with the NKP scaling guide: the management clusters, each tier, the etcd disk and
 // Prism Central.
 
-import {groups, max, min, sum} from "d3-array";
+import {extent, groups, max, min, sum} from "d3-array";
 import {formatCount, formatNumber} from "../../../common/text/format.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
+import type {BomLine} from "../../bom/bom.js";
 import type {BomGroup} from "../../bom/groups.js";
-import {describePoolSizes, groupBom} from "../../bom/groups.js";
+import {describeBomLineSizes, describeVmSpecification, groupBom} from "../../bom/groups.js";
 import {countLargestShare} from "../../failure/resilience.js";
 import type {MeasuredVsPredictedValue} from "../evidence.js";
 import type {GuideDesigns, GuideVsCalculatedBomTier, SizingMethodPlanAndBom} from "./designs.js";
@@ -50,7 +51,7 @@ export function listGuideRows(
       ...explainTier(pair, designs, evidence),
       printed: printed.lines.length ? printed : undefined,
       yours: ownGroups.find((group) => group.name === name),
-      sizes: describeBoth(({bom}) => (tier ? describePoolSizes(bom.lines.filter((line) => line.tier === tier)) : []))
+      sizes: describeBoth(({bom}) => (tier ? describePools(bom.lines.filter((line) => line.tier === tier)) : []))
     };
   });
 
@@ -61,7 +62,7 @@ export function listGuideRows(
     ...(tiers.find(({tier}) => tier === "vm-managers") ?? noGroups),
     ...explainPrismCentral(designs, catalog),
     name: PRISM_CENTRAL,
-    printed: quotePrismCentral(scaleTier, catalog),
+    printed: quotePrismCentral(scaleTier, guide.plan.scenario.machines, catalog),
     sizes: describeBoth(describePrismCentral)
   };
   return [
@@ -90,6 +91,21 @@ export function listGuideRows(
   ];
 }
 
+/** Describes each pool of a tier, with a range if its management clusters differ. Several pools get their names. */
+function describePools(lines: readonly BomLine[]): string[] {
+  const isNamed = new Set(lines.map(({component}) => component)).size > 1;
+  const pools = groups(lines, (line) => `${line.component} ${line.objectTB || describeVmSpecification(line)}`);
+  return pools.map(([, same]) => {
+    const [line] = same as [BomLine];
+    const [fewest, most] = extent(same, ({quantity}) => quantity);
+    const size =
+      line.objectTB || !most
+        ? describeBomLineSizes(same).join()
+        : `${fewest === most ? most : `${fewest}–${most}`} × ${describeVmSpecification(line)}`;
+    return isNamed ? `${line.component}: ${size}` : size;
+  });
+}
+
 /** Returns the strictest targets of the disks that hold etcd, or `undefined` if a cloud runs it. */
 function findEtcdTarget({bom}: SizingMethodPlanAndBom): {iops: number; latencyMs: number} | undefined {
   const dedicated = bom.lines.filter(({tier}) => tier === "etcd");
@@ -109,5 +125,5 @@ const describePrismCentral = ({plan}: SizingMethodPlanAndBom): string[] =>
     ({size}) => size
   ).map(([size, same]) => {
     const vms = formatNumber(max(same, ({demand}) => demand) ?? 0);
-    return `${formatNumber(sum(same, ({instances}) => instances))} × ${size}, for up to ${vms} VMs each`;
+    return `${formatNumber(sum(same, ({instances}) => instances))} × ${size}, ${same.length > 1 || Number(same[0]?.instances) > 1 ? "each " : ""}managing ${vms} VMs`;
   });
