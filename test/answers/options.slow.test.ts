@@ -191,7 +191,7 @@ describe("the default options", () => {
 
   test("of one region are all rows of the list", async () => {
     const {rows, defaults} = await openPlan({clusters: 60, horizon: 6}, TODAY).ask("options", "short");
-    expect(defaults.map(({name}) => name)).toEqual(["Single", "Several with failover"]);
+    expect(defaults.map(({name}) => name)).toEqual(["1 management cluster", "2 management clusters with failover"]);
     expect(defaults).toEqual(rows);
   });
 });

@@ -22,7 +22,13 @@ describe("headroom config", () => {
     expect(over).toBe("");
     expect(output).toContain(`Wrote ${files.length + 1} files to here.`);
     expect(output).toMatch(/\nNext: follow the steps in here\/README\.md\.\n$/);
-    expect(output.split("\n").length).toBeLessThan(15);
+    expect(output.match(/\[[a-z-]+\]$/gm)).toEqual([
+      "[not-shardable]",
+      "[untested-versions]",
+      "[end-of-life]",
+      "[other-etcd]"
+    ]);
+    expect(output.split("\n").filter((line) => !/^(Note:| {2})/.test(line)).length).toBeLessThan(7);
   });
 
   test("--only sizing writes overlays with the priced instance types, and no scripts or variables", async () => {

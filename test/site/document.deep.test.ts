@@ -50,7 +50,7 @@ describe("a tab", () => {
     expect([await readOptions(page), await page.getByLabel("Rationale").inputValue()]).toEqual([[], ""]);
 
     await click(page, "Undo");
-    await expect.poll(() => readOptionNames(page), SHEET_WAIT).toEqual(["Larger", "Single"]);
+    await expect.poll(() => readOptionNames(page), SHEET_WAIT).toEqual(["Larger", "1 management cluster"]);
     expect(await page.getByLabel("Rationale").inputValue()).toBe("Room to grow");
   });
 
@@ -100,7 +100,7 @@ describe("a tab", () => {
     await enter(page, "Workload clusters", "30");
     await keepAsOption(page, "Larger");
     await goTo(page, "Decision memo");
-    await expect.poll(() => readOptionNames(page), SHEET_WAIT).toEqual(["Larger", "Single"]);
+    await expect.poll(() => readOptionNames(page), SHEET_WAIT).toEqual(["Larger", "1 management cluster"]);
     expect(problems).toEqual([]);
   });
 });
@@ -195,7 +195,7 @@ test("approving an option keeps the one that it was compared with", async () => 
   await page.getByRole("link", {name: /^Approved on/}).waitFor();
   await goTo(page, "Decision memo");
   expect(await readOptions(page)).toMatchObject([
-    {name: "Single", heading: expect.stringContaining("Not approved")},
+    {name: "1 management cluster", heading: expect.stringContaining("Not approved")},
     {name: "Larger", heading: expect.stringContaining("Approved"), isSelected: true}
   ]);
   expect(problems).toEqual([]);

@@ -79,7 +79,7 @@ describe("scenario comparison in the decision memo", () => {
       await dialog.waitFor({state: "detached"});
     };
     const markup = "<b>R&D</b>; +100%";
-    await rename("Single", "Today");
+    await rename("1 management cluster", "Today");
     await rename("Larger", markup);
     await useColumn(page, "Today");
     await (await openOptionEditor(page, markup)).getByRole("button", {name: "Remove option"}).click();
@@ -93,7 +93,9 @@ describe("scenario comparison in the decision memo", () => {
     expect(await readOptionNames(other.page)).toEqual(names);
 
     await rename(markup, "");
-    await expect.poll(() => readOptionNames(page), SHEET_WAIT).toEqual([expect.stringMatching(/^Single/), "Today"]);
+    await expect
+      .poll(() => readOptionNames(page), SHEET_WAIT)
+      .toEqual([expect.stringMatching(/^1 management cluster/), "Today"]);
     expect(problems).toEqual([]);
   });
 

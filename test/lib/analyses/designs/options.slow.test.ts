@@ -236,7 +236,7 @@ describe("the layout table", () => {
   const small = {clusters: 20, horizon: 6};
 
   test("compares one management cluster, several, and several with failover in one region", () => {
-    expect(listNames(compare(small))).toEqual(["Single", "Several with failover"]);
+    expect(listNames(compare(small))).toEqual(["1 management cluster", "2 management clusters with failover"]);
     expect(compare(small, "all").rows).toMatchObject([
       {regions: [1], isCurrent: true},
       {regions: [2], offer: {design: {failoverReserve: "none"}}},
