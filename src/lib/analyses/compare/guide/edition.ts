@@ -17,6 +17,8 @@ export interface EditionExcess {
   readonly changes: ScenarioInput;
   /** What those settings do, such as "at most 100 clusters per management cluster". */
   readonly remedy: string;
+  /** The fewest management clusters that this leaves. */
+  readonly fewest: number;
 }
 
 /** Returns `undefined` if a plan is within the limit, or does not run NKP. A plan without an edition counts as Ultimate. */
@@ -50,12 +52,14 @@ export function findEditionExcess(plan: Plan, catalog: Catalog): EditionExcess |
       ...(isSplit && {scaleOutAt: top.clustersHigh, managementClusters: "auto"}),
       ...(isSplit && (scenario.layout === "single" || scenario.layout === "sharded") && {layout: "auto"})
     },
-    remedy: remedies.join(" with ")
+    remedy: remedies.join(" with "),
+    fewest: Math.ceil(scenario.clusters / top.clustersHigh)
   };
 }
 
 /** Says what it takes to follow the limit, with the price if there is a working offer. Amounts are in USD. */
-export function describeEditionRemedy({remedy}: EditionExcess, offer: Offer | undefined): string {
-  if (!offer || offer.design.fault) return `Following it means ${remedy}.`;
+export function describeEditionRemedy({remedy, fewest}: EditionExcess, offer: Offer | undefined): string {
+  if (!offer || offer.design.fault)
+    return `Following it means ${remedy}, on at least ${formatCount(fewest, "management clusters")}.`;
   return `Following it means ${remedy}, on ${formatCount(offer.design.managementClusters, "management clusters")} (${offer.price}).`;
 }
