@@ -50,7 +50,7 @@ describe("a tab", () => {
     expect([await readOptions(page), await page.getByLabel("Rationale").inputValue()]).toEqual([[], ""]);
 
     await click(page, "Undo");
-    await expect.poll(() => readOptionNames(page), SHEET_WAIT).toEqual(["Larger", "1 management cluster"]);
+    await expect.poll(() => readOptionNames(page), SHEET_WAIT).toEqual(["1 management cluster", "Larger"]);
     expect(await page.getByLabel("Rationale").inputValue()).toBe("Room to grow");
   });
 
@@ -100,7 +100,7 @@ describe("a tab", () => {
     await enter(page, "Workload clusters", "30");
     await keepAsOption(page, "Larger");
     await goTo(page, "Decision memo");
-    await expect.poll(() => readOptionNames(page), SHEET_WAIT).toEqual(["Larger", "1 management cluster"]);
+    await expect.poll(() => readOptionNames(page), SHEET_WAIT).toEqual(["1 management cluster", "Larger"]);
     expect(problems).toEqual([]);
   });
 });

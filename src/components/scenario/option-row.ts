@@ -20,18 +20,25 @@ export async function openOptionsDialog(store: ScenarioStore, shown: readonly Va
 export function createOptionRow(store: ScenarioStore): HTMLElement {
   const {element, show} = createFactRow("Option", () => openOptionsDialog(store));
   element.classList.add("site-only");
-  let named: {readonly sheet: Sheet} | undefined;
+  let named: {readonly sheet: Sheet; readonly name: Promise<string>} | undefined;
 
-  async function update(): Promise<void> {
-    const sheet = getSheet(store);
-    if (named?.sheet === sheet) return;
-    named = {sheet};
-
+  async function loadName(sheet: Sheet): Promise<string> {
     await waitForFirstPlanRender();
     // The page's own cells report a plan that cannot be calculated.
     const names = await loadOptionNames(store, sheet, "rail").catch(() => []);
-    if (sheet === getSheet(store)) show(names[sheet.options.indexOf(getSelected(sheet))] ?? "");
+    return names[sheet.options.indexOf(getSelected(sheet))] ?? "";
   }
+
+  async function update(): Promise<void> {
+    const sheet = getSheet(store);
+    if (named?.sheet !== sheet) named = {sheet, name: loadName(sheet)};
+    const name = await named.name;
+    if (sheet !== getSheet(store)) return;
+    show(name);
+    element.ariaBusy = null;
+  }
+  // A name can count the management clusters, which a drag changes.
+  store.on("drag", () => Object.assign(element, {ariaBusy: "true"}));
   store.on("commit", update);
   update();
   return element;
