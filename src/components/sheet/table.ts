@@ -222,8 +222,8 @@ export function createSheetTable(name: string): UpdatablePageSection<SheetView> 
       ],
       () => renderHeading(column, sheet)
     ]);
-    // A caption counts the management clusters, so it trails a drag like the figures below it.
-    for (const caption of head.querySelectorAll(".caption")) caption.ariaBusy = isCurrent ? null : "true";
+    // A name or a caption counts the management clusters, so it trails a drag like the figures below it.
+    for (const text of head.querySelectorAll("b, .caption")) text.ariaBusy = isCurrent ? null : "true";
     const actions = createRow("actions", createLabel("actions", "", toggle), (column) => [
       [column.name, column.isSelected, column.isRecommended, column.problem, column.unsurvived, column.request],
       () => renderAction(column)
