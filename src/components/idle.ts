@@ -4,6 +4,7 @@ import {isScenarioSettled} from "./page-scenario.js";
 import {workers} from "./workers.js";
 
 const CHECK_INTERVAL_MS = 250;
+const SCREEN_INTERVAL_MS = 60;
 /** A single quiet moment can be the gap between two requests, or between two steps of a slider. */
 const QUIET_CHECKS = 3;
 
@@ -22,9 +23,18 @@ async function waitForQuiet(): Promise<void> {
     await new Promise((resolve) => setTimeout(resolve, CHECK_INTERVAL_MS));
 }
 
+/** Resolves as soon as everything in the viewport is current. The workers can still be busy with the rest. */
+export async function whenScreenIsCurrent(): Promise<void> {
+  while (!isScreenCurrent()) await new Promise((resolve) => setTimeout(resolve, SCREEN_INTERVAL_MS));
+}
+
 function isQuiet(): boolean {
   const {stops: _, ...urgent} = workers;
-  if (!isScenarioSettled() || Object.values(urgent).some(({isBusy}) => isBusy)) return false;
+  return !Object.values(urgent).some(({isBusy}) => isBusy) && isScreenCurrent();
+}
+
+function isScreenCurrent(): boolean {
+  if (!isScenarioSettled()) return false;
   return ![...document.querySelectorAll("[aria-busy=true], observablehq-loading")].some((element) => {
     const {top, bottom} = element.getBoundingClientRect();
     return top < innerHeight && bottom > 0 && !element.closest("[data-pending], details:not([open])");

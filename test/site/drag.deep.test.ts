@@ -33,7 +33,7 @@ function holdStops(): void {
 
     override async postMessage(message: {name?: string}): Promise<void> {
       const job: (typeof jobs)[number] = {isStop: this.preparesStops, name: message.name ?? ""};
-      if (job.name) jobs.push(job);
+      if (job.name && job.name !== "bar") jobs.push(job);
       if (job.isStop) await released;
       this.addEventListener("message", () => Object.assign(job, {isDone: true}), {once: true});
       super.postMessage(message);
@@ -58,15 +58,11 @@ const countStops = (page: Page) => page.evaluate<number>("jobs.filter((job) => j
 const waitForWorkers = (page: Page) =>
   expect.poll(() => page.evaluate("jobs.every((job) => job.isDone || job.isStop)"), WAIT).toBe(true);
 
-/** Lets the page prepare the stops of the Clusters slider, until the given one has its bar. */
-async function prepareStops(page: Page, stop: number): Promise<void> {
+/** Lets the page prepare stops, until it has begun this many. Those of the Clusters slider come first. */
+async function prepareStops(page: Page, count: number): Promise<void> {
   await page.evaluate("releaseStops()");
   await getSlider(page).focus();
-  await page
-    .locator(`.stops i:nth-child(${stop + 1})`)
-    .first()
-    .and(page.locator(":not(.outdated)"))
-    .waitFor(WAIT);
+  await expect.poll(() => countStops(page), WAIT).toBeGreaterThanOrEqual(count);
 }
 
 /** Moves the slider to the stop with this index, without hovering over it or releasing it. */
@@ -134,7 +130,7 @@ describe("every undimmed figure during a drag equals its settled value", () => {
     const page = await openPage(`${path}${FLEET}&${hosting}`, tall);
     expect(await checkStop(page, 19, live)).toBe(true);
 
-    await prepareStops(page, 30);
+    await prepareStops(page, 6);
 
     // The drag starts far away, where the plan has another server.
     await dragTo(page, HOME_STOP);
@@ -148,9 +144,9 @@ describe("every undimmed figure during a drag equals its settled value", () => {
     async (path) => {
       const page = await openPage(`${path}${FLEET}&hosts=new`, tall);
       await checkStop(page, 19, ".what-if");
-      await prepareStops(page, 0);
-      const names = await page.evaluate<string[]>("jobs.filter((job) => job.isStop).map((job) => job.name)");
-      expect(new Set(names)).toEqual(new Set(["outline"]));
+      await expect.poll(() => page.locator(".stops .outdated").count(), WAIT).toBe(0);
+      await page.waitForTimeout(QUIET_MS);
+      expect(await countStops(page)).toBe(0);
     }
   );
 });
@@ -266,10 +262,25 @@ describe("preparing stops", () => {
     expect(await countStops(page)).toBe(paused);
 
     await setHidden(false);
-    await expect.poll(() => page.locator(".stops .outdated").count(), WAIT).toBe(0);
-    const finished = await countStops(page);
-    await page.waitForTimeout(QUIET_MS);
-    expect(await countStops(page)).toBe(finished);
+    const bars = await page.locator(".stops i").count();
+    const isFinished = async () => {
+      const before = await countStops(page);
+      await page.waitForTimeout(QUIET_MS);
+      return before > paused && (await countStops(page)) === before;
+    };
+    await expect.poll(isFinished, WAIT).toBe(true);
+    expect(await countStops(page)).toBeLessThanOrEqual(bars);
+  });
+
+  test("comes after every bar, and leaves no gap among the bars until then", async () => {
+    const {page} = await visit(FLEET);
+    await waitForCurrentResults(page);
+    const heights = await page.locator(".stops .outdated").evaluateAll((all) => all.map((bar) => bar.clientHeight));
+    expect(Math.min(...heights)).toBeGreaterThan(3);
+
+    const held = await openPage(FLEET);
+    await expect.poll(() => countStops(held), WAIT).toBe(1);
+    expect(await held.locator(".stops .outdated").count()).toBe(0);
   });
 
   test("does not delay a toggle or a typed value, and neither does the slider's delay", async () => {

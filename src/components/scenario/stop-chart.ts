@@ -21,6 +21,18 @@ export interface StopChart {
   readonly point: (stop: number | "selected" | undefined) => void;
 }
 
+/** The height of every bar before the first has its figures. */
+const PLACEHOLDER_HEIGHT = 0.4;
+
+/** Gives a bar that never had figures a height between its nearest neighbors', so that the chart has no gaps. */
+function guessHeight(heights: readonly (number | undefined)[], stop: number): number {
+  const known = heights.flatMap((height, index) => (height === undefined ? [] : [[index, height] as const]));
+  const before = known.findLast(([index]) => index < stop);
+  const after = known.find(([index]) => index > stop);
+  if (!before || !after) return (before ?? after)?.[1] ?? PLACEHOLDER_HEIGHT;
+  return before[1] + ((after[1] - before[1]) * (stop - before[0])) / (after[0] - before[0]);
+}
+
 /** @param fixedCaption is shown instead of the next change in design, while no bar is pointed at */
 export function createStopChart(noun: "clusters" | "machines", fixedCaption?: HTMLElement): StopChart {
   const title = el("span", "");
@@ -41,6 +53,8 @@ export function createStopChart(noun: "clusters" | "machines", fixedCaption?: HT
     const highest = max(shown, (outline) => outline?.tco);
     const index = pointed === "selected" ? selected : pointed;
 
+    for (const [stop, outline] of shown.entries()) if (outline) heights[stop] = (outline.tco ?? 0) / (highest || 1);
+
     let count: number | undefined;
     let isOtherCount = true;
     for (const [stop, bar] of ([...bars.children] as HTMLElement[]).entries()) {
@@ -48,7 +62,6 @@ export function createStopChart(noun: "clusters" | "machines", fixedCaption?: HT
       if (outline) {
         if (outline.managementClusters !== count) isOtherCount = !isOtherCount;
         count = outline.managementClusters;
-        heights[stop] = (outline.tco ?? 0) / (highest || 1);
       }
       const states = {
         outdated: !outline,
@@ -61,7 +74,7 @@ export function createStopChart(noun: "clusters" | "machines", fixedCaption?: HT
         .flatMap(([name, applies]) => (applies ? name : []))
         .join(" ");
       if (bar.className !== className) bar.className = className;
-      bar.style.setProperty("--height", (heights[stop] ?? 0).toFixed(3));
+      bar.style.setProperty("--height", (heights[stop] ?? guessHeight(heights, stop)).toFixed(3));
     }
 
     const outline = index === undefined ? undefined : shown[index];

@@ -1,7 +1,7 @@
 // Follows capacity through a forecast: how many workload clusters fit in each month, and when the fleet would outgrow
 // what has been ordered. Every search plans several fleets, so results are computed on first use and cached.
 
-import {difference, greatest, sort} from "d3-array";
+import {difference, greatest, min, sort} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
 import {isSameData} from "../../common/engine/memoize-by-value.js";
 import {defineLazyProperties} from "../../common/engine/value.js";
@@ -66,6 +66,8 @@ export interface Runway {
   readonly initialIn: (month: number) => Capacity;
   /** The shortages by month, and within a month by the number of workload clusters. */
   readonly shortages: readonly CapacityShortage[];
+  /** Returns the month of the first shortage, or `undefined` if there is none. It searches only the first hardware. */
+  readonly findFirstMonth: () => number | undefined;
   /** Returns the start of `shortages`, through a month. It does not search the later months. */
   readonly listThrough: (month: number) => readonly CapacityShortage[];
   /** Returns the shortages that a month's order prevents. They can be in any month of its period. */
@@ -138,6 +140,7 @@ function createRunway(forecast: GrowthForecast, keepsPools: boolean, hardware = 
   const runway = {
     initial: initialIn(0),
     initialIn,
+    findFirstMonth: () => findFirstShortageMonth(stages[0] as Stage, forecast),
     listThrough,
     listPrevented: (month: number) =>
       searchThrough(Math.max(0, month - 1)).flatMap(({shortage, orderMonth}) => (orderMonth === month ? shortage : [])),
@@ -281,6 +284,27 @@ interface Found {
   readonly isReached: boolean;
 }
 
+/** The capacity of the first hardware is already known, unless a month has other machines per cluster. */
+function findFirstShortageMonth({getCapacity}: Stage, forecast: GrowthForecast): number | undefined {
+  const {months, current} = forecast;
+  const initial = getCapacity(months[0] as GrowthForecastMonth);
+  function isShort(month: GrowthForecastMonth): boolean {
+    const capacity = getCapacity(month);
+    const {clusters} = month.fleet;
+    const isExceeded = (kind: ResourceKind) =>
+      listResourceUses(capacity.planAt(clusters, kind), kind).some(isExhausted);
+    return (capacity === initial || resourceKinds.some(isExceeded)) && clusters > capacity.within().clusters;
+  }
+
+  const largest = findLargestMonth(months);
+  const outgrown = largest && isShort(largest) ? months.find(isShort)?.fleet.month : undefined;
+  const measured = findEtcdQuotaThreshold(current) ? findMeasuredQuotaFleet(forecast)?.month : undefined;
+  return min([outgrown, measured], (month) => month);
+}
+
+const findLargestMonth = (months: readonly GrowthForecastMonth[]): GrowthForecastMonth | undefined =>
+  greatest(months, (a, b) => a.fleet.machines - b.fleet.machines || a.fleet.clusters - b.fleet.clusters);
+
 function findShortages(stage: Stage, isFirst: boolean, earlier: readonly Found[], forecast: GrowthForecast): Found[] {
   const {months, catalog} = forecast;
   const {start, end, addedKinds, getCapacity} = stage;
@@ -299,10 +323,7 @@ function findShortages(stage: Stage, isFirst: boolean, earlier: readonly Found[]
       start,
       isHeadline ? undefined : isAdded ? (months[end]?.period.end ?? end) + 1 : end
     );
-    const largest = greatest(
-      candidates,
-      (a, b) => a.fleet.machines - b.fleet.machines || a.fleet.clusters - b.fleet.clusters
-    );
+    const largest = findLargestMonth(candidates);
     const last = earlier.findLast(({shortage}) => shortage.kind === kind);
     if (!largest || (last && quotaKinds.includes(kind)) || !(isHeadline || isExceededIn(largest, kind))) return [];
 
