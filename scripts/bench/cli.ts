@@ -56,7 +56,7 @@ export async function* benchmarkCli({roots, isQuick}: BenchmarkRun): AsyncIterab
   );
   const getMedians = (key: "cpuMs" | "peakMB") => searches.map((runs) => getMedian(runs.map((run) => run[key])));
   const name = "headroom designs, 3,000 clusters in 6 regions and 2 environments for 5 years";
-  yield {name: `${name}, CPU`, unit: "ms", maxRatio: 1, values: getMedians("cpuMs")};
+  yield {name: `${name}, CPU`, unit: "ms", maxRatio: 0.65, values: getMedians("cpuMs")};
   yield {name: `${name}, peak memory`, unit: "MB", maxValue: 400, values: getMedians("peakMB")};
 }
 

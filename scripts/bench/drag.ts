@@ -6,17 +6,14 @@ import type {Browser, Page} from "playwright-core";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {sitePages} from "../../src/navigation/pages.js";
 import {type BenchmarkResult, getMedian, measureAlternately} from "./measurement.js";
-import {conditions, openFleet, type Site} from "./page.js";
+import {conditions, listSitesWith, openFleet, type Site} from "./page.js";
 import type {DatedPlan} from "./workloads.js";
 
 /** The Clusters slider has 20 stops above the baseline. Its last stop would move the track of the reference commit. */
 const STOPS = 19;
 const DRAG_MS = 2_000;
 const MAX_RATIO = 1;
-/** A first drag starts once the bars are drawn, so its stops are prepared. Those of the reference commit are not. */
-const MAX_FIRST_DRAG_RATIO = 0.5;
-/** The width of the reference commit's native thumb. */
-const THUMB_PX = 18;
+const MAX_STEP_RATIO = 0.6;
 
 interface Drag {
   /** For each step, the milliseconds from the input event until the headline is painted, and the state of that frame. */
@@ -69,7 +66,7 @@ async function drag(page: Page, stops: number, timesSteps = true): Promise<Drag>
   const {x, y, stepPx} = await page.evaluate<Record<"x" | "y" | "stepPx", number>>(`(() => {
     const slider = document.querySelector("input[type=range]");
     const {x, y, width, height} = slider.getBoundingClientRect();
-    const thumb = document.querySelector(".track .thumb")?.offsetWidth ?? ${THUMB_PX};
+    const thumb = document.querySelector(".track .thumb").offsetWidth;
     const scale = (width - thumb) / (slider.max - slider.min);
     return {x: x + thumb / 2 + scale * (slider.value - slider.min), y: y + height / 2, stepPx: scale * (slider.step || 1)};
   })()`);
@@ -113,10 +110,8 @@ function timeToggle(page: Page): Promise<number> {
   return page.evaluate<number>(`(async () => {
     const readFigures = () => document.querySelector(".key-figures").textContent;
     const [start, before] = [performance.now(), readFigures()];
-    // The reference commit has buttons instead of a list.
     const method = document.querySelector("select[aria-label='Sizing method']");
-    if (method) Object.assign(method, {value: "guide"}).dispatchEvent(new Event("change", {bubbles: true}));
-    else document.querySelector("#architecture button[value=guide]").click();
+    Object.assign(method, {value: "guide"}).dispatchEvent(new Event("change", {bubbles: true}));
     return (await paintedWhen(() => readFigures() !== before && ${conditions.keyFigures})) - start;
   })()`);
 }
@@ -167,13 +162,13 @@ export async function* benchmarkDrags(
   yield {
     name: "Median slider step, Overview, first drag",
     unit: "ms",
-    maxRatio: MAX_FIRST_DRAG_RATIO,
+    maxRatio: MAX_STEP_RATIO,
     values: getStepTimes("first", 0.5)
   };
   yield {
     name: "Median slider step, Overview, prepared stops",
     unit: "ms",
-    maxRatio: MAX_RATIO,
+    maxRatio: MAX_STEP_RATIO,
     values: getStepTimes("prepared", 0.5)
   };
   yield {name: "Median slider step, BOM", unit: "ms", maxRatio: MAX_RATIO, values: getStepTimes("bom", 0.5)};
@@ -200,7 +195,7 @@ export async function* benchmarkLayoutShift(
   plan: ScenarioInput
 ): AsyncIterable<BenchmarkResult> {
   for (const {path, title} of sitePages.filter(({menu}) => menu === "main")) {
-    const shifts = await measureAlternately(sites, 1, async (site) => {
+    const shifts = await measureAlternately(listSitesWith(title, sites), 1, async (site) => {
       const page = await openFleet(browser, site, path, plan);
       const {layoutShift} = await drag(page, STOPS, false);
       await page.close();

@@ -12,6 +12,7 @@ import {createTemporaryDirectory} from "./checkout.js";
 import {measureCommand} from "./cli.js";
 import {timeDrags} from "./drag.js";
 import {type BenchmarkResult, type BenchmarkRun, getMedian, measureAlternately} from "./measurement.js";
+import {notebook} from "./notebook.js";
 import {type Condition, formatLink, newPage, type Site, serveCheckout} from "./page.js";
 import {timeFirstVisit} from "./site.js";
 
@@ -24,12 +25,16 @@ const sizes = [
   {clusters: 6_400, regions: 7, settings: {provider: "metal3", centraliseMetrics: true, growthPercent: 15}}
 ] as const;
 
+const runningCluster: ScenarioInput = {
+  ownNodes: {workers: 4, workerVcpu: 8, workerGiB: 32}
+};
+
 interface Fleet {
   readonly name: string;
   /** The list has one row per cluster. */
   readonly list: string;
   readonly input: ScenarioInput;
-  /** It holds the list as fleet.csv, and the plan as plan.json and, on AWS, as cloud.json. */
+  /** It holds the list as fleet.csv, and the plan as plan.json and, on AWS, as cloud.json. lines.json has 10 lines. */
   readonly directory: string;
 }
 
@@ -50,6 +55,7 @@ function createFleet({clusters, regions, settings}: (typeof sizes)[number]): Fle
   writeFileSync(join(directory, "fleet.csv"), list);
   writeFileSync(join(directory, "plan.json"), library.planJson(input));
   writeFileSync(join(directory, "cloud.json"), library.planJson({...input, provider: "aws"}));
+  writeFileSync(join(directory, "lines.json"), library.planJson({...input, ...notebook}));
   return {name: `${clusters} clusters`, list, input, directory};
 }
 
@@ -87,23 +93,30 @@ export async function* benchmarkFeatures({isQuick}: BenchmarkRun): AsyncIterable
   const site = await serveCheckout(".");
   const browser = await launchBrowser();
   const timePage =
-    (path: string, condition: Condition): Feature =>
+    (path: string, condition: Condition, changes: ScenarioInput = {}): Feature =>
     async ({input}) =>
-      getMedian(await timeFirstVisit(browser, formatLink(site, path, input), [condition]));
+      getMedian(await timeFirstVisit(browser, formatLink(site, path, {...input, ...changes}), [condition]));
 
   const features: Readonly<Record<string, Feature>> = {
     "Site: first screen with the tier table": timePage("", "current"),
     "Site: both sliders' bars": timePage("", "bars"),
     "Site: slider step": async ({input}) => getMedian((await timeDrags(browser, site, {input, today: TODAY})).stepMs),
     "Site: comparison sheet": timePage("pages/layouts", "sheet"),
+    "Site: Notebook with 10 lines": timePage("pages/notebook", "complete", notebook),
+    "Site: change sheet": timePage("pages/configuration", "changes", runningCluster),
+    "Site: NKP guide": timePage("pages/guide", "complete"),
     "Site: import preview": (fleet) => timeImport(browser, site, fleet),
     "CLI: plan JSON, CPU": timeCommand((at) => `plan ${at}/plan.json --format json`),
     "CLI: BOM of a list, CPU": timeCommand((at) => `bom ${at}/fleet.csv --format csv`),
+    "CLI: BOM with 10 lines, CPU": timeCommand((at) => `bom ${at}/lines.json --format csv`),
+    "CLI: BOM by the NKP guide, CPU": timeCommand((at) => `bom ${at}/plan.json --basis guide --format csv`),
     "CLI: compare, CPU": timeCommand((at) => `compare ${at}/plan.json ${at}/cloud.json`),
     "CLI: designs, CPU": timeCommand((at) => `designs ${at}/plan.json`),
     "CLI: config, CPU": timeCommand((at, round) => `config ${at}/plan.json --out ${at}/config-${round}`),
     "Library: plan().summary": timeCall((input) => ({...library.plan(input).summary})),
     "Library: bom()": timeCall((input) => library.bom(input)),
+    "Library: bom() with 10 lines": timeCall((input) => library.bom({...input, ...notebook})),
+    "Library: bom() by the NKP guide": timeCall((input) => library.bom({...input, basis: "guide"})),
     "Library: designs()": timeCall((input) => library.designs(input)),
     "Library: parseFleet()": timeCall((_, list) => library.parseFleet(list))
   };

@@ -4,7 +4,7 @@ import {median} from "d3";
 import {formatNumber} from "../../src/lib/common/text/format.js";
 
 /** The commit that time budgets are ratios to. */
-export const BUDGET_COMMIT = "b77c51df9";
+export const BUDGET_COMMIT = "46fd997f4";
 
 export interface BenchmarkRun {
   /** The directory of the current checkout, followed by that of the commit given with `--against`. */

@@ -24,7 +24,7 @@ const workloads: readonly Workload[] = [
   {work: "plan", label: "Public plan(), serialized", rounds: 15},
   {work: "forecast", label: "36-month forecast", rounds: 25, maxRatio: 1},
   {work: "approved", label: "Forecast of an approved plan", rounds: 15, maxRatio: 1},
-  {work: "search", label: "Design search", rounds: 7, maxRatio: 1},
+  {work: "search", label: "Design search", rounds: 7, maxRatio: 0.65},
   {work: "survive", label: "Design search with --survive management-cluster", rounds: 5},
   {work: "risk", label: "risk() with 500 draws", rounds: 5}
 ];

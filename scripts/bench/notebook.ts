@@ -22,7 +22,7 @@ const fleets: Readonly<Record<string, ScenarioInput>> = {
 };
 
 /** Six lines of VMs, two buckets and two fees, in all three kinds of place. */
-const notebook: ScenarioInput = {
+export const notebook: ScenarioInput = {
   lines: range(10).map((index) => ({
     name: `Service ${index}`,
     where: linePlaces[index % 3] ?? "once",

@@ -29,6 +29,7 @@ export const conditions = {
   sheet: `document.querySelector(".sheet [data-row=tco] td") && isScreenCurrent()`,
   cost: `document.querySelector("#books table") && isScreenCurrent()`,
   complete: `document.querySelector("main.has-scenario table") && isScreenCurrent()`,
+  changes: `/What to change|Add \\d/.test(document.querySelector("h1")?.textContent) && document.querySelector("main table") && isScreenCurrent()`,
   bars: `document.querySelector(".stops i") && !document.querySelector(".stops .outdated")`,
   coarseMap: `document.querySelector(".chart svg") && /^(Refining|$)/.test(${readMapStatus})`,
   completeMap: `document.querySelector(".chart svg") && ${readMapStatus} === ""`
@@ -107,12 +108,12 @@ export async function serveCheckout(root: string): Promise<Site> {
   return {directory, address: await serveSite(directory), defaultsVersion: defaults.CURRENT_DEFAULTS_VERSION};
 }
 
-export function formatLink({address, defaultsVersion}: Site, path: string, plan: ScenarioInput): string {
-  // Releases before 0.11.0 have no locations, and would show a warning.
-  const {regionLocations: _, ...unlocated} = plan;
-  const query = formatScenarioQuery(defaultsVersion > 17 ? plan : unlocated, catalog);
-  return address + path + query.replace(/&v=\d+$/, `&v=${defaultsVersion}`);
-}
+export const formatLink = ({address, defaultsVersion}: Site, path: string, plan: ScenarioInput): string =>
+  address + path + formatScenarioQuery(plan, catalog).replace(/&v=\d+$/, `&v=${defaultsVersion}`);
+
+/** Leaves out the reference commit for the pages that it lacks. */
+export const listSitesWith = (title: string, sites: readonly Site[]): readonly Site[] =>
+  title === "Notebook" || title === "NKP guide" ? sites.slice(0, 1) : sites;
 
 /** Playwright's own clock would also replace the timers that the benchmark reads. */
 const shiftDate = (today: string): string => `{

@@ -11,15 +11,15 @@ export async function* benchmarkProject({roots, isQuick}: BenchmarkRun): AsyncIt
   const clones = roots.map(cloneCheckout);
   const measure = (command: string) => Promise.all(clones.map((clone) => measureCpuSeconds(command, clone)));
 
-  const install = await measure("npm ci");
+  await measure("npm ci");
   const build = await measure("npm run build");
   yield {name: "npm run build, CPU", unit: "s", maxRatio: 1, values: build};
   if (isQuick) return;
 
   // The tests reuse the build, which they would otherwise run themselves.
   const test = await measure("npm test");
-  const values = clones.map((_, index) => sum([install, build, test], (times) => times[index]));
-  yield {name: "npm ci && npm test, CPU", unit: "s", maxRatio: 1, values};
+  const values = clones.map((_, index) => sum([build, test], (times) => times[index]));
+  yield {name: "npm test with its build, CPU", unit: "s", maxRatio: 0.5, values};
 }
 
 function cloneCheckout(root: string): string {

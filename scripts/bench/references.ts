@@ -65,7 +65,7 @@ export async function* benchmarkReferences({
     const approved = timedCases.approvedBank();
     const sites = [site, await serveCheckout(otherRoot)];
     const visits = await measureAlternately(sites, rounds, (each) => timePage(browser, each, "Layouts", approved));
-    yield {name: "Layouts of the approved Bank", unit: "ms", values: visits.map(getMedian), maxRatio: 1.25};
+    yield {name: "Layouts of the approved Bank", unit: "ms", values: visits.map(getMedian), maxRatio: 1};
   }
   yield* benchmarkFleetTable(browser, site, isQuick);
   yield* benchmarkRegions(browser, site, rounds);
