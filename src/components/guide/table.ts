@@ -158,7 +158,7 @@ function renderDifference({why, isGuideLess, evidence}: GuideRow): ElementChild 
   const {kind, text, id} = evidence ?? {};
   const label = id ? el("a", {href: `./measurements.html#${id}`}, kind) : kind;
   return [
-    isGuideLess && el("b", "", "The guide asks for less. "),
+    isGuideLess && el("b", "", "The guide recommends less. "),
     why,
     evidence && el("span", "soft", " ", el("b", "", label, ":"), ` ${text}`)
   ];

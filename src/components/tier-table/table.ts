@@ -58,7 +58,7 @@ interface Table extends TierTableState {
 
 /** These tiers keep a row while they are off. The others appear only if the plan or its baseline has them. */
 const usualTiers: readonly BomTierId[] = ["etcd", "observability", "fleet", "thanos", "object-storage"];
-/** The window's width from which one hub leaves room for RAM and disk, and the width that each further hub takes. */
+/** The window's width from which RAM and disk fit beside one hub, and the width that each further hub takes. */
 const WIDE_PX = 1_240;
 const HUB_PX = 150;
 

@@ -26,7 +26,7 @@ export function formatScalingGuideComparisonCsv(comparison: ScalingGuideComparis
     Component: ({name}) => name,
     ...defineColumns("guide", `NKP guide (${comparison.scaleTier})`),
     ...defineColumns("calculated", "Calculated"),
-    "Why they differ": ({why, isGuideLess}) => (isGuideLess ? `The guide asks for less. ${why}` : why),
+    "Why they differ": ({why, isGuideLess}) => (isGuideLess ? `The guide recommends less. ${why}` : why),
     Evidence: ({evidence}) => (evidence ? `${evidence.kind}. ${evidence.text}` : ""),
     "The guide as printed": ({printed}) => printed?.lines.join("; "),
     "Section of the guide": ({printed}) => printed?.section,

@@ -154,7 +154,7 @@ describe("the guide's column for 120 clusters and 1,500 machines", () => {
     expect(readGuide(compare({...input, ...changes}))).toEqual(readGuide(compare(input)));
   });
 
-  test("stands beside the user's own nodes, which leave the calculated ones as they are", () => {
+  test("is listed with the user's own nodes, which leave the calculated ones as they are", () => {
     const {sizes} = findRow(compare({...input, pools: ["control-plane=8x32"]}), "control-plane") ?? {};
     expect(sizes).toEqual({
       calculated: findRow(compare(input), "control-plane")?.sizes.calculated,
@@ -164,7 +164,7 @@ describe("the guide's column for 120 clusters and 1,500 machines", () => {
   });
 });
 
-test("says where the guide asks for less", () => {
+test("says where the guide recommends less", () => {
   const {rows} = compare({clusters: 8, machines: 60});
   expect(rows.filter(({isGuideLess}) => isGuideLess).map(({name}) => name)).toEqual(["Platform workers"]);
 });

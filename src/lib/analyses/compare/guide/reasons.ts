@@ -32,7 +32,7 @@ export interface Evidence {
 export interface Difference {
   /** One sentence on why the two sizes differ. It is "" for a cost that is no hardware. */
   readonly why: string;
-  /** Whether the guide asks for less than Headroom does. */
+  /** Whether the guide recommends less than Headroom does. */
   readonly isGuideLess: boolean;
   readonly evidence: Evidence | undefined;
 }
@@ -166,7 +166,7 @@ const WORKER_TIERS: readonly (BomTierId | undefined)[] = ["observability", "cont
 const countWorkerVcpu = ({bom}: SizingMethodPlanAndBom): number =>
   sumBomLines(bom.lines.filter(({tier}) => WORKER_TIERS.includes(tier))).vcpu;
 
-/** Says where the calculated design runs what the guide gives nodes of its own. */
+/** Says where the calculated design runs a component that has dedicated nodes in the guide. */
 function explainSharing(tier: BomTierId, {calculated: {bom, plan}}: Designs): string {
   const pods =
     {etcd: "etcd", observability: "Prometheus", controllers: "the controllers"}[tier as string] ?? "the platform";
